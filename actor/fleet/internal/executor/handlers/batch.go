@@ -53,8 +53,8 @@ func (b *batch) hasTaken(seq int64) bool {
 	return slices.ContainsFunc(b.events, func(e *store.InboxEntry) bool { return e.Seq == seq })
 }
 
-// hasStartedExecution reports whether a step in the batch has started the execution. Any step does that, unless it
-// leaves the execution a placeholder, which is stored without having handled its first event.
+// hasStartedExecution reports whether a step in the batch has started the execution. Any step does that, unless the
+// execution is still a placeholder afterwards. A placeholder is stored without having handled its first event.
 func (b *batch) hasStartedExecution() bool {
 	return b.needsCommit && !record.IsPlaceholder(b.commit.Execution)
 }
@@ -71,8 +71,8 @@ const maxBatchBytes = 4 << 20
 // does not fit into the batch.
 func (ex *Executor) Handle(events []*store.InboxEntry) (out attempt.Outcome) {
 	ex.beginBatch(events)
-	// Only an unreachable database fails the task here. Any other error recurs when its event is handled, and then
-	// counts against that event.
+	// The prefetch is only an optimization, so its error fails the task only if the database is unreachable. Any other
+	// error occurs again when the child's row is read for its event, and then counts against that event.
 	if err := ex.prefetchChildren(events); fault.IsUnreachable(err) {
 		return attempt.Outcome{Err: err}
 	}
@@ -94,15 +94,15 @@ func (ex *Executor) Handle(events []*store.InboxEntry) (out attempt.Outcome) {
 		ex.batch.isFirstEvent = !startedBeforeBatch && !ex.batch.hasStartedExecution()
 		verdict := ex.def.Decide(x, ex.batch.isFirstEvent, ex.batch.commit.Stops, e)
 
-		// A direct call may only run the handler of a started execution. Otherwise it goes through the inbox.
+		// A direct call may only run the handler of a started execution. In any other case it is left unhandled, and is
+		// then sent through the inbox.
 		allowsDirectCall := verdict == lifecycle.Handle && !ex.batch.isFirstEvent
 		if ex.isDirectCall() && !allowsDirectCall {
 			break
 		}
 		// A housekeeping task has no worker, so it stops before the application's code.
 		if ex.task.Scheduled.Housekeeping && ex.def.mayRunCode(verdict, x) {
-			// Only a task that has handled nothing reports the need. Otherwise the event is tried again in the next
-			// task.
+			// If the batch has events, they are committed first, and the next task comes back to e.
 			out.NeedsWorker = isBatchEmpty
 			break
 		}
@@ -119,7 +119,7 @@ func (ex *Executor) Handle(events []*store.InboxEntry) (out attempt.Outcome) {
 	return out
 }
 
-// beginBatch starts an empty batch for events, on the stored execution.
+// beginBatch starts an empty batch on the stored execution. The batch's own events will be a prefix of events.
 func (ex *Executor) beginBatch(events []*store.InboxEntry) {
 	ex.batch = batch{
 		events: events[:0:0],
@@ -133,17 +133,20 @@ func (ex *Executor) beginBatch(events []*store.InboxEntry) {
 	}
 }
 
-// prepareExecutionFor adapts the batch's execution if e begins other work at the same id, and reports whether it has
-// restarted a finished execution. The changes are made in memory, and are stored only if a step succeeds.
+// prepareExecutionFor adapts the batch's execution if e begins new work at the same id. It restarts a finished
+// execution whose id is reused, and reports whether it did. It also removes a parent that is not the new job's. The
+// changes are made in memory, and are stored only if a step succeeds.
 func (ex *Executor) prepareExecutionFor(e *store.InboxEntry) (restarted bool) {
 	x := ex.batch.commit.Execution
 	restarted = ex.def.Restarts(x, e)
 	if restarted {
 		x = record.Restarted(x)
 		ex.batch.replacesFinished = true
+		// The new run has none of the earlier run's children.
 		ex.batch.family = effects.NewFamily(ex.ctx, ex.store.Sync(), x)
 	}
-	// The execution was stored for a child, but e starts another job, which has no parent.
+	// The execution was stored for an unfinished child job, but e starts another job at the same id. That job's end
+	// must not be reported to the child's parent.
 	if ex.def.Overtakes(x, e) {
 		x = record.WithoutParent(x)
 	}
@@ -151,8 +154,9 @@ func (ex *Executor) prepareExecutionFor(e *store.InboxEntry) (restarted bool) {
 	return restarted
 }
 
-// handleEvent carries out the verdict on e, and returns the error that keeps e in the inbox. Two kinds of failure do
-// not: a job that is never parked ends as failed after its last attempt, and a rejected call gets a reply.
+// handleEvent carries out the verdict on e, and makes sure that a call gets a reply. If it returns an error, e stays in
+// the inbox. Two failures are turned into success, so that e is removed: the last attempt of a job that is never
+// parked, which ends the job as failed, and the rejection of a call, which becomes its reply.
 func (ex *Executor) handleEvent(e *store.InboxEntry, verdict lifecycle.Verdict) error {
 	earlierReplies := len(ex.batch.commit.Replies)
 	err := ex.variant.ApplyVerdict(verdict, e)
@@ -205,9 +209,11 @@ func (ex *Executor) describeCommitToScheduler() {
 func (ex *Executor) hasRoomFor(e *store.InboxEntry, batchBytes int, batchBegan time.Time) bool {
 	b := &ex.batch
 	isFull := batchBytes > maxBatchBytes || b.tracer.isFull() || b.hasSQL
-	// Events that follow the end of an execution are dropped. That may happen only once the end is stored.
+	// An event that follows the end of an execution is dropped. It waits for the next batch, so that it is dropped only
+	// once the end is stored.
 	hasUnstoredEnd := b.needsCommit && b.commit.Execution.Status.Finished()
-	// Another job would move the finished one to the id's history, and a commit can move only one job there.
+	// A job that replaces a finished one moves it to the id's history, and a commit can move only one job there. So a
+	// job's batch ends once it has something to store.
 	mayHaveEarlierJob := b.needsCommit && ex.def.Job
 	if isFull || hasUnstoredEnd || mayHaveEarlierJob {
 		return false
@@ -217,19 +223,23 @@ func (ex *Executor) hasRoomFor(e *store.InboxEntry, batchBytes int, batchBegan t
 	}
 	h := ex.def.handlerForKind(e.Event.Kind)
 	mayDelayBatch := h != nil && !h.isQuick()
+	// MayStart is false if the task was cancelled, or its lease, lock or permits are no longer valid.
 	return !mayDelayBatch && ex.host.MayStart()
 }
 
 // PendingCommit returns the commit that the batch has built so far.
 func (ex *Executor) PendingCommit() *store.Commit { return &ex.batch.commit }
 
-// SaveFamily adds the rows of the execution's children that have changed to c.
+// SaveFamily adds the changes to the execution's children to c. Children are stored in the execution's JSON until they
+// become too large, and then move to rows of their own. Older releases do not know those rows, so the move waits until
+// all processes of the definition are upgraded.
 func (ex *Executor) SaveFamily(c *store.Commit) {
 	ex.batch.family.Save(c, func() bool { return ex.process.IsUpgraded(ex.ctx, ex.def.Name) })
 }
 
-// prefetchChildren reads the rows of all children whose ends are reported by events, so that they need not be read one
-// by one.
+// prefetchChildren finds the events that report the end of a child, and reads the rows of those children with one
+// request instead of one for each event. It reads nothing unless the execution is running, because those events
+// otherwise wait or are dropped.
 func (ex *Executor) prefetchChildren(events []*store.InboxEntry) error {
 	var ids []string
 	for _, e := range events {
@@ -248,6 +258,7 @@ func (ex *Executor) prefetchChildren(events []*store.InboxEntry) error {
 func (ex *Executor) NewStep(e *store.InboxEntry) *effects.Step {
 	memory := ex.memory.takeStep()
 	memory.execution = *ex.batch.commit.Execution
+	// If e starts a child, it names the parent, which the execution must remember in order to report its end.
 	record.Adopt(&memory.execution, e)
 	memory.step = effects.Step{
 		ID:      ex.id,
@@ -261,8 +272,8 @@ func (ex *Executor) NewStep(e *store.InboxEntry) *effects.Step {
 	return &memory.step
 }
 
-// AddStep adds the state and the effects of s to the batch's commit. If s has failed, AddStep returns its error and
-// adds nothing.
+// AddStep adds the state and the effects of s to the batch's commit, and records them in the batch's timeline entry and
+// its view of the children. If s has failed, AddStep returns its error and adds nothing.
 func (ex *Executor) AddStep(s *effects.Step) error {
 	if s.Err != nil {
 		return s.Err
@@ -275,13 +286,14 @@ func (ex *Executor) AddStep(s *effects.Step) error {
 	return nil
 }
 
-// ensureReply makes sure that the caller gets a reply when the batch removes the call e. err is the result of handling
-// e, and earlierReplies is the number of replies that the commit had before.
+// ensureReply adds a reply to the call e to the batch, if e is about to be removed and nothing else will reply. err is
+// the result of handling e. earlierReplies is the number of replies that the commit had before e was handled.
 //
-// It returns the error that replaces err. A rejection by the handler becomes a reply, so it does not count as a
-// failure.
+// The result replaces err. If the handler has rejected the call, the rejection becomes the reply and the result is nil,
+// so that it does not count as a failure.
 func (ex *Executor) ensureReply(e *store.InboxEntry, verdict lifecycle.Verdict, earlierReplies int, err error) error {
-	// From now on, an execution that this process cancels may have waiting callers: see cancelExecution.
+	// This process has now seen a call, so an execution that it cancels may have waiting callers: see
+	// decideAfterCleanup.
 	ex.process.MayHaveCallers.Store(true)
 	rejection := ex.process.Rejected(err)
 	hasStep := verdict == lifecycle.Handle || verdict == lifecycle.Collect
@@ -295,13 +307,14 @@ func (ex *Executor) ensureReply(e *store.InboxEntry, verdict lifecycle.Verdict, 
 		reply, err = ex.rejectCall(e, rejection, err)
 	case staysInInbox, hasReply, runWillReply:
 		return err
-	case hasStep && lifecycle.IsExhausted(e): // OnFailure has handled the call, so the caller gets the original error.
+	// OnFailure has handled the call, so the caller gets the error of the call's own handler.
+	case hasStep && lifecycle.IsExhausted(e):
 		reply, err = replies.CallFailed.Encode(&e.Event, errortext.Storable(e.ExhaustedBy, errortext.MaxText))
-	case hasStep:
+	case hasStep: // The handler has succeeded without replying.
 		reply = replies.CallHandled.To(&e.Event)
-	case record.IsWithdrawn(ex.batch.commit.Execution, e):
+	case record.IsWithdrawn(ex.batch.commit.Execution, e): // The call was cancelled with the execution.
 		reply = replies.CallDiscarded.To(&e.Event)
-	default:
+	default: // The execution has finished or does not exist.
 		reply = replies.CallStrayed.To(&e.Event)
 	}
 	if err == nil {
@@ -315,7 +328,8 @@ func (ex *Executor) ensureReply(e *store.InboxEntry, verdict lifecycle.Verdict, 
 func (ex *Executor) rejectCall(e *store.InboxEntry, r *process.Rejection, handlerErr error) (store.Reply, error) {
 	ex.batch.tracer.recordRejection(r)
 	reply, err := replies.Rejection(&e.Event, r.Storable(), handlerErr)
-	// The handler may have rejected the call because it saw an outdated, cached state. A commit detects that.
+	// The handler may have rejected the call because it saw an outdated, cached state. So the batch is committed
+	// although the state is unchanged. If it was outdated, the commit conflicts and the call is handled again.
 	mayBeOutdated := isCacheable(ex.Stored) && record.HasStarted(ex.Stored)
 	if mayBeOutdated {
 		ex.batch.needsCommit = true
@@ -326,10 +340,11 @@ func (ex *Executor) rejectCall(e *store.InboxEntry, r *process.Rejection, handle
 	return reply, err
 }
 
-// endHalt resumes a halted execution. It is needed when the event that caused the halt is removed without a step,
-// because normally that event's step resumes the execution.
+// endHalt makes the batch's commit resume a halted execution. Normally the step of the event that caused the halt does
+// that, so endHalt is needed if that event is removed without a step.
 func (ex *Executor) endHalt() {
 	x := ex.batch.commit.Execution.Clone()
+	// No handler has run, so this commit must not make a new execution count as started.
 	record.KeepUnstarted(x)
 	record.EndSuspension(x)
 	ex.batch.commit.Execution = x

@@ -21,8 +21,7 @@ import (
 // noErrorText is the error text of an execution that ends without having failed.
 const noErrorText = ""
 
-// handleCancelRequest finds out whom a request with the verdict [lifecycle.Cancel] is meant for, and cancels that
-// execution, child or job.
+// handleCancelRequest finds out which execution, child or job a request to cancel is meant for, and cancels it.
 func (ex *Executor) handleCancelRequest(request *store.InboxEntry) error {
 	s := ex.NewStep(request)
 	c := &lifecycle.Cancellation{
@@ -42,11 +41,14 @@ func (ex *Executor) handleCancelRequest(request *store.InboxEntry) error {
 	case lifecycle.CancelExecution:
 		return ex.cancelExecution(s, c)
 	case lifecycle.CancelWaitingChild:
-		// The request stays in the inbox until the batch is stored, so this is repeated after a crash.
+		// This writes outside the batch's commit. If the process crashes halfway, the request is still in the inbox and
+		// is handled again.
 		return ex.cancelWaitingChild(c.Start.Value)
 	case lifecycle.CancelChildJob:
 		return ex.cancelChildJob(s, c)
 	case lifecycle.CancelOtherJobs:
+		// The id's current job has already failed, and OnFailure will end it. Only the other waiting jobs are
+		// cancelled.
 		record.LeaveToOnFailure(c.Execution)
 		ex.withdrawEarlierEvents(s, c)
 		return ex.AddStep(s)
@@ -67,9 +69,10 @@ func (ex *Executor) decideCancel(c *lifecycle.Cancellation) (lifecycle.CancelDec
 	}
 }
 
-// cancelExecution runs the execution's cleanup, which is its OnCancel handler if it has one.
-// [lifecycle.Rules.AfterCleanup] then decides what else the step must do: end the execution, withdraw earlier events,
-// or end their backoff.
+// cancelExecution performs the step s for a request to cancel, and adds it to the batch. The step runs the execution's
+// cleanup, which is its OnCancel handler if it has one. [lifecycle.Rules.AfterCleanup] then decides what else the step
+// must do: end the execution, withdraw earlier events, or end their backoff. It may also decide that the step is
+// discarded and the request is sent again.
 func (ex *Executor) cancelExecution(s *effects.Step, c *lifecycle.Cancellation) error {
 	const isChildEnd = false
 	if err := ex.PerformStep(s, c.Request, c.First, isChildEnd); err != nil {
@@ -80,8 +83,9 @@ func (ex *Executor) cancelExecution(s *effects.Step, c *lifecycle.Cancellation) 
 		return fault.Unreachable(err)
 	}
 	if ending.Repeat {
-		// The request has overtaken the execution's first event, which must not run after the last cleanup. So this
-		// step is discarded, and the cleanup is repeated after the waiting events.
+		// The request has overtaken the execution's first event, and the cleanup has not ended the execution. That
+		// event would then run with no cleanup after it. So this step is discarded, and a new request repeats the
+		// cleanup after the waiting events.
 		return ex.resendCancelRequest(c.Request)
 	}
 	if ending.End {
@@ -140,10 +144,10 @@ func (ex *Executor) resendCancelRequest(request *store.InboxEntry) error {
 	return fault.Unreachable(err)
 }
 
-// cancelChildJob cancels a child job whose id was chosen by its parent. Other jobs may wait at the same id, so only the
-// child's own start event is removed.
+// cancelChildJob cancels a child job whose id was chosen by its parent, with the step s, and adds s to the batch. Other
+// jobs may wait at the same id, so it does not withdraw earlier events, and removes only the child's own start.
 func (ex *Executor) cancelChildJob(s *effects.Step, c *lifecycle.Cancellation) error {
-	// The request is handled as the child's first event.
+	// A job has no event before its start, so the request counts as the first event. It is not the end of a child.
 	const isFirstEvent, isChildEnd = true, false
 	if err := ex.PerformStep(s, c.Request, isFirstEvent, isChildEnd); err != nil {
 		return err
@@ -157,8 +161,9 @@ func (ex *Executor) cancelChildJob(s *effects.Step, c *lifecycle.Cancellation) e
 	return ex.AddStep(s)
 }
 
-// withdrawEarlierEvents records in the step's execution that the events accepted before the request are cancelled. Each
-// of them is removed when it is handled. An error is stored in s.
+// withdrawEarlierEvents records in c.Execution, which is the execution of the step s, that the events accepted before
+// the request are cancelled. Those events stay in the inbox for now, and [Executor.ApplyVerdict] drops each of them
+// when its turn comes. An error is stored in s, so that AddStep returns it.
 func (ex *Executor) withdrawEarlierEvents(s *effects.Step, c *lifecycle.Cancellation) {
 	err := ex.task.Env.Control.WithdrawBefore(ex.ctx, c.Execution, c.Request)
 	s.Check(fault.Unreachable(err))
@@ -195,9 +200,12 @@ func (ex *Executor) readForCancel(c *lifecycle.Cancellation, missingFact lifecyc
 	return missingFact.Unexpected()
 }
 
-// findCreator returns a waiting event that would create the execution and that the request cancels, or nil. It first
-// tries the event that the request names, which saves a search of the backlog.
+// findCreator returns the creator of the execution, or nil. A creator is a waiting event that would create the
+// execution, and that the request cancels. findCreator first tries the event whose sequence number the request carries,
+// if any, which saves a search of the backlog.
 func (ex *Executor) findCreator(c *lifecycle.Cancellation) (*store.InboxEntry, error) {
+	// The request cancels only events that were committed before it. On PostgreSQL the sequence numbers do not show
+	// that, so the comparison also needs the request's snapshot.
 	snapshot, err := ex.process.SnapshotOf(ex.ctx, c.Request)
 	if err != nil {
 		return nil, err
@@ -220,8 +228,9 @@ func (ex *Executor) findCreator(c *lifecycle.Cancellation) (*store.InboxEntry, e
 	return ex.inbox.Find(ex.ctx, isCreator)
 }
 
-// findStart returns the waiting start event of the child that the request is for, or nil. It first tries c.Creator,
-// which saves a search of the backlog.
+// findStart returns the waiting start event of the child that the request is for, or nil. A start that the batch has
+// already handled no longer waits, although its row still exists. findStart first tries c.Creator, which saves a search
+// of the backlog.
 func (ex *Executor) findStart(c *lifecycle.Cancellation) (*store.InboxEntry, error) {
 	isStart := func(e *store.InboxEntry) bool { return lifecycle.IsStartFor(c.Request, e) && !ex.batch.hasTaken(e.Seq) }
 	if creator := c.Creator.Value; creator != nil && isStart(creator) {
@@ -230,8 +239,9 @@ func (ex *Executor) findStart(c *lifecycle.Cancellation) (*store.InboxEntry, err
 	return ex.inbox.Find(ex.ctx, isStart)
 }
 
-// findFailedJob returns the start event of a job that has used up its attempts and waits for OnFailure, or nil. It
-// searches the backlog only if the event may be one that no index finds.
+// findFailedJob returns the start event of a job that has used up its attempts and waits for OnFailure, or nil. An
+// index finds only parked, delayed and urgent events. The slower search of the whole backlog is used only if the event
+// may be none of those.
 func (ex *Executor) findFailedJob(c *lifecycle.Cancellation) (*store.InboxEntry, error) {
 	hasFailed := func(e *store.InboxEntry) bool { return lifecycle.IsFailedJob(c.Execution, e) }
 	if c.FailedJobMayBePlain() {
@@ -240,8 +250,9 @@ func (ex *Executor) findFailedJob(c *lifecycle.Cancellation) (*store.InboxEntry,
 	return ex.inbox.FindLasting(ex.ctx, hasFailed)
 }
 
-// answerDelayedCalls answers the delayed calls of a cancelled execution now. Their callers would otherwise wait until
-// the calls are due, only to get the same replies.
+// answerDelayedCalls replies now to the delayed calls that were cancelled with the stored execution, and removes them.
+// Their callers would otherwise wait until the calls are due, only to get the same replies. It does nothing unless the
+// execution is cancelled.
 func (ex *Executor) answerDelayedCalls() error {
 	const callsPerWrite = 500
 	if ex.Stored.Status != store.StatusCancelled {
@@ -264,8 +275,9 @@ func (ex *Executor) isCancelledCall(e *store.InboxEntry) bool {
 	return ex.def.IsCancelledCall(ex.Stored, e, time.Now())
 }
 
-// answerCancelledCalls removes the calls with the given sequence numbers and stores their replies, in a write of its
-// own. The replies are first collected in the batch's commit, so they are taken out of that commit again at the end.
+// answerCancelledCalls removes the cancelled calls with the given sequence numbers and stores their replies, in a write
+// of its own. addReplyToCancelledCall can only append a reply to the batch's commit, so the replies are collected
+// there, and are taken out of that commit again at the end.
 func (ex *Executor) answerCancelledCalls(seqs []int64) error {
 	entries, err := ex.readUnparked(seqs)
 	if err != nil {
@@ -275,6 +287,7 @@ func (ex *Executor) answerCancelledCalls(seqs []int64) error {
 	batchReplies := len(ex.batch.commit.Replies)
 	for i := range entries {
 		e := &entries[i]
+		// The rows were read again by number alone, so check that each is still a cancelled call of this execution.
 		if e.ExecutionID != ex.id || !ex.isCancelledCall(e) {
 			continue
 		}

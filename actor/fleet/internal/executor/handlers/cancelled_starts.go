@@ -17,8 +17,9 @@ import (
 // missing from the history, hold up retention, and keep an alert on. The wake event that follows a cancellation
 // therefore removes these starts.
 
-// wakeForParkedStart sends a wake event if s ends a workflow run as cancelled while the run's start is parked. A run
-// may end many turns after the request to cancel, so the request's own step cannot send that event.
+// wakeForParkedStart makes s send a wake event if s ends a workflow run as cancelled while a start is parked at its id.
+// Handling that wake event removes the start: see removeCancelledStart. A run may end many turns after the request to
+// cancel, so the wake event cannot be left to the request's own step.
 func (ex *Executor) wakeForParkedStart(s *effects.Step) {
 	isCancelledRun := ex.def.Workflow && s.Commit.Execution.Status == store.StatusCancelled
 	if !isCancelledRun {
@@ -31,8 +32,9 @@ func (ex *Executor) wakeForParkedStart(s *effects.Step) {
 	}
 }
 
-// removeCancelledStart removes one scheduled or parked start that was cancelled, and moves its job to the history. A
-// commit can move only one job there, so if there are more such starts, s sends another wake event.
+// removeCancelledStart removes one scheduled or parked start that was cancelled, and adds its job to the history if the
+// job is to be kept. s is the step of the wake event that is being handled. A commit can add only one job to the
+// history, so if there are more such starts, s sends another wake event.
 func (ex *Executor) removeCancelledStart(s *effects.Step) error {
 	hasCancelledJobs := ex.def.Job && record.WithdrawnUpTo.In(ex.Stored)
 	isCancelledRun := ex.def.Workflow && ex.Stored.Status == store.StatusCancelled
@@ -49,7 +51,8 @@ func (ex *Executor) removeCancelledStart(s *effects.Step) error {
 	if hasMore {
 		s.WakeAfterCancel(record.WithdrawnUpTo.Of(ex.Stored))
 	}
-	// An operator may cancel a parked job and then discard its start by number. The note lets that succeed.
+	// An operator may cancel a parked job and then discard its start by sequence number. Discarding an unknown number
+	// fails, so the numbers of the starts that are removed here are stored.
 	if start.Parked {
 		removedStarts := tables.RemovedStarts{Store: ex.store.Sync()}
 		if err := removedStarts.Note(ex.ctx, start.Seq); err != nil {

@@ -20,9 +20,11 @@ type submission struct {
 // outcome.
 func (ex *Executor) Submit() { ex.submission = ex.submit() }
 
-// submit completes the batch's commit and sends it. If the batch has nothing to store, submit only removes the events,
-// and waits for that.
+// submit completes the batch's commit and sends it, unless it is that of a direct call. In two cases there is no
+// commit, and submit only removes the events and waits for that: if the batch has nothing to store, and if it is a job
+// that needs no record.
 func (ex *Executor) submit() submission {
+	// This comes first, because it may change whether the batch needs a commit.
 	if err := ex.clearPlaceholder(); err != nil {
 		return submission{err: err}
 	}
@@ -34,10 +36,12 @@ func (ex *Executor) submit() submission {
 			return submission{err: err}
 		}
 	}
+	// A workflow run gets the reply to its call as an event, so such replies are turned into sends.
 	replies.Forward(&ex.batch.commit, ex.batch.events)
 	if ex.needsNoRecord() {
 		return submission{err: ex.dropUnrecorded()}
 	}
+	// The commit will remove these ticks, so they must be read now. Commit logs them after a success.
 	lostTicks, err := ex.findLostTicks()
 	if err != nil {
 		return submission{err: err}
@@ -52,10 +56,12 @@ func (ex *Executor) submit() submission {
 	return submission{hasCommit: true, lostTicks: lostTicks}
 }
 
-// Commit waits for the commit that Submit has sent. After a success it updates ex.Stored and delivers the replies.
+// Commit waits for the commit that Submit has prepared. After a success it updates ex.Stored, does the logging and
+// counting that had to wait for the outcome, and delivers the replies. If Submit needed no commit or has failed, Commit
+// only returns Submit's result.
 //
-// stoppedTimers names the timers that the commit has stopped. If there are any, sentEventIDs lists the events that
-// the commit has sent, so that the scheduler can tell a timer that was set again from a stopped one.
+// stoppedTimers names the timers that the commit has stopped. If there are any, sentEventIDs lists the events that the
+// commit has sent, so that the scheduler can tell a timer that was set again from a stopped one.
 func (ex *Executor) Commit() (stoppedTimers, sentEventIDs []string, err error) {
 	if !ex.submission.hasCommit {
 		return nil, nil, ex.submission.err
@@ -66,6 +72,7 @@ func (ex *Executor) Commit() (stoppedTimers, sentEventIDs []string, err error) {
 		return nil, nil, err
 	}
 	ex.reportLostTicks(ex.submission.lostTicks)
+	// This needs the replaced job, so it must happen before ex.Stored is overwritten.
 	if ex.batch.replacesFinished {
 		ex.countReplacedSuccess()
 	}
@@ -93,7 +100,9 @@ func (b *batch) sentEventIDs() (ids []string) {
 }
 
 // reportEventsTakenOutsideBatch makes the scheduler forget the events that a job's commit has removed in addition to
-// those of the batch, such as the duplicate of a unique job. It overwrites the commit's Takes.
+// those of the batch, such as the duplicate of a unique job. Package attempt reports only the batch's events, and
+// package runs reports the additional events of a workflow. The commit's Takes is filtered in place, and must not be
+// used afterwards.
 func (ex *Executor) reportEventsTakenOutsideBatch() {
 	tookOtherEvents := len(ex.batch.commit.Takes) > len(ex.batch.events)
 	if ex.def.Job && tookOtherEvents {
@@ -103,8 +112,8 @@ func (ex *Executor) reportEventsTakenOutsideBatch() {
 }
 
 // deliverReplies passes the committed replies to the callers that wait in this process. If the definition takes direct
-// calls, it leaves that to the worker, which delivers them after the task has ended. A caller that calls again at once
-// then finds the mailbox free.
+// calls, it only stores the replies in the task, and the worker delivers them after the task has ended. A caller that
+// calls again at once then finds the mailbox free, which a direct call requires.
 func (ex *Executor) deliverReplies() {
 	if ex.def.HasDirect {
 		ex.task.Undelivered = ex.batch.commit.Replies

@@ -8,8 +8,9 @@ import (
 )
 
 // TakesDirectly reports whether a call of this kind may be a direct call. A direct call is handled before its event is
-// stored, and the handler's commit is sent in place of the event, which saves a write. A slow handler is excluded,
-// because it would gain little and would delay the sends that are queued behind the call.
+// stored, and the handler's commit is sent in place of the event, which saves a write. The handler must allow that, and
+// its latest call must not have been slow. A slow handler would gain little, and would delay the sends that are queued
+// behind the call.
 func (d *Definition) TakesDirectly(kind string) bool {
 	if !d.HasDirect {
 		return false

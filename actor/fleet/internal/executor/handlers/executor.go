@@ -32,7 +32,7 @@ type Executor struct {
 	def *Definition
 
 	store   *actor.Store
-	inbox   lookup.Events // the execution's events in the inbox; FindLasting searches only parked, delayed and urgent ones
+	inbox   lookup.Events // the execution's events; FindLasting searches only parked, delayed and urgent ones
 	host    invoke.Host
 	log     *slog.Logger
 	process *process.Process
@@ -73,7 +73,8 @@ func (d *Definition) NewExecutor(task *invoke.Task) attempt.Executor {
 	return ex
 }
 
-// Init prepares ex for a task. v is ex itself, unless another executor overrides some of its methods.
+// Init prepares ex for a task, and copies to the task the two settings of d that package invoke needs. v is ex itself,
+// unless another executor overrides some of its methods.
 func (ex *Executor) Init(d *Definition, task *invoke.Task, v Variant) {
 	task.Unrecorded = d.Unrecorded
 	task.OwnTransaction = d.OwnTransaction
@@ -132,7 +133,8 @@ func (ex *Executor) detachIDs(x *store.Execution) {
 }
 
 // prepareLoaded turns the result of a load into the execution that the task works on. A missing execution becomes a new
-// one. An unreadable one is cancelled if that was requested and no cleanup handler needs its state.
+// one. An unreadable execution is ended if a request to cancel it is waiting, unless the definition has an OnCancel
+// handler, which would need the unreadable state.
 func (ex *Executor) prepareLoaded(x *store.Execution, err error) (*store.Execution, error) {
 	switch {
 	case err == nil:
@@ -149,14 +151,15 @@ func (ex *Executor) prepareLoaded(x *store.Execution, err error) (*store.Executi
 }
 
 // cancelUnreadable ends an unreadable execution if a request to cancel it is waiting, and returns the ended execution.
-// That needs no state. If there is no request, or the id belongs to another definition, it returns loadErr. If it
-// cannot find that out, it returns the error of the failed read instead.
+// It returns loadErr if there is no request, or if the id belongs to another definition. If one of these two lookups
+// fails, it returns the error of that lookup.
 func (ex *Executor) cancelUnreadable(loadErr error) (*store.Execution, error) {
 	ctx := ex.ctx
 	request, err := ex.inbox.FindLasting(ctx, lifecycle.IsCancelRequest)
 	if request == nil {
 		return nil, cmp.Or(err, loadErr)
 	}
+	// The row's definition is a column of its own, so it can be read although the execution cannot.
 	row, err := lookup.Execution(ctx, ex.store.Sync(), ex.id)
 	if row.Definition != ex.def.Name {
 		return nil, cmp.Or(err, loadErr)
@@ -164,6 +167,7 @@ func (ex *Executor) cancelUnreadable(loadErr error) (*store.Execution, error) {
 	if err := ex.task.Env.Control.EndUnreadable(ctx, ex.id, record.Cancelled, request.Seq, loadErr); err != nil {
 		return nil, err
 	}
+	// EndUnreadable has replaced the row with a readable one.
 	return ex.store.Load(ctx, ex.id).Await(ctx)
 }
 
@@ -177,32 +181,36 @@ func isCacheable(x *store.Execution) bool {
 // isStored reports whether x has a row in the database. A new execution has version 0 until its first commit.
 func isStored(x *store.Execution) bool { return x.Version > 0 }
 
-// Cache returns the state that the execution's next task may use instead of a load.
+// Cache returns the state that the execution's next task may use instead of a load, or nothing if ex.Stored is not
+// cacheable.
 func (ex *Executor) Cache() sched.Cache {
 	if !isCacheable(ex.Stored) {
 		return sched.Cache{}
 	}
+	// A loaded execution keeps its whole document in memory, which counts against the cache's size limit. The store
+	// reports that size only for a commit, so the execution is wrapped in one that is never sent.
 	contents := hidden.Of(ex.store.Sync()).Contents(&store.Commit{Execution: ex.Stored})
 	return sched.Cache{State: ex.Stored, Memo: ex.memo, LoadedBytes: contents.LoadedBytes}
 }
 
 // Declines reports whether this program leaves the delegated event e to other programs, because it cannot handle e.
-// declinedBefore is true if an earlier attempt in this process has found that out.
+// That is so if e needs a handler and the definition has none for its kind. If there is a handler, e is declined only
+// if declinedBefore is true, which means that an earlier attempt in this process could not handle e.
 func (ex *Executor) Declines(e *store.InboxEntry, declinedBefore bool) bool {
 	// An event for a finished execution needs no handler, so any program can deal with it.
 	if ex.def.staysFinished(ex.Stored, e) {
 		return false
 	}
 	if ex.def.handlerForKind(e.Event.Kind) == nil {
-		// A request to cancel needs no handler, and neither does the end of a child that no program has taken.
+		// A request to cancel and the abandoned end of a child both succeed without a handler: see dispatch.
 		needsNoHandler := e.Event.Kind == record.CancelKind || isAbandonedChildEnd(e)
 		return !needsNoHandler
 	}
 	return declinedBefore
 }
 
-// isAbandonedChildEnd reports whether e is the end of a child that has been delegated for so long, without any attempt,
-// that no running program seems to have a handler for it.
+// isAbandonedChildEnd reports whether e reports the end of a child, is delegated, and has had no attempt although it
+// was sent more than five minutes ago. No running program seems to have a handler for such an event.
 func isAbandonedChildEnd(e *store.InboxEntry) bool {
 	const abandonedAfter = 5 * time.Minute
 	isChildEnd := strings.HasPrefix(e.Event.Kind, record.ChildPrefix)
@@ -217,8 +225,9 @@ func (ex *Executor) readUnparked(seqs []int64) ([]store.InboxEntry, error) {
 	return ex.process.Entries(ex.ctx, seqs, parked)
 }
 
-// dropWaiting removes events that wait behind the task's own, stores the replies to them, and makes the scheduler
-// forget them. It fails with a conflict if ex.Stored is outdated.
+// dropWaiting removes events that wait behind the task's own, in a write of its own, and makes the scheduler forget
+// them. answers has a reply for each call among the events, in order, and is stored too. The decision to remove the
+// events was based on ex.Stored, so dropWaiting fails with a conflict if ex.Stored is outdated.
 func (ex *Executor) dropWaiting(events []*store.InboxEntry, answers []store.Reply) error {
 	err := ex.process.DropFor(ex.ctx, ex.Stored, events, answers)
 	if err == nil {
@@ -234,7 +243,7 @@ func (ex *Executor) IsStateCurrent() (bool, error) {
 }
 
 // CancelIfEnded cancels the running handler if its execution has been ended or deleted, or if it is a job that was
-// asked to cancel. It is called on another goroutine while Handle runs.
+// asked to cancel. The scheduler has it called on another goroutine while Handle runs, and again after an error.
 func (ex *Executor) CancelIfEnded() error {
 	if ex.def.Job {
 		if err := ex.interruptJob(); err != nil {
@@ -249,16 +258,17 @@ func (ex *Executor) CancelIfEnded() error {
 	if isFinished && x.Version != ex.Stored.Version {
 		ex.task.Cancel()
 	}
-	// A missing row may be a new execution, and a finished row may be an earlier job's. Neither shows whether the
-	// running work was deleted, so look for the wake event that a deletion sends.
+	// The row does not show whether the running work was deleted: it is also missing while a new execution handles its
+	// first event, and a finished row may be an earlier job's. So look for the wake event that a deletion sends.
 	if isMissing || isFinished {
 		return ex.InterruptDeleted()
 	}
 	return err
 }
 
-// InterruptDeleted cancels the task if a wake event reports that the execution was deleted, together with the event
-// whose handler is running. If no handler is running, any reported deletion cancels the task.
+// InterruptDeleted cancels the task if its execution has been deleted. It learns of that from the wake event that a
+// deletion sends, which lists the events that were deleted too. While a handler is running, the list must include that
+// handler's event, because the deletion may otherwise have been that of earlier work at the same id.
 func (ex *Executor) InterruptDeleted() error {
 	running := ex.task.Call()
 	reportsDeletion := func(e *store.InboxEntry) bool {
@@ -280,7 +290,8 @@ func (ex *Executor) InterruptDeleted() error {
 
 var errHandlerNotStarted = errors.New("the handler has not begun")
 
-// interruptJob cancels a running job if a request to cancel was sent after it. It does not interrupt OnFailure.
+// interruptJob cancels the task of a job if a waiting request to cancel applies to that job: see
+// [lifecycle.InterruptsJob]. It never interrupts OnFailure, which may already have undone half of the job's work.
 func (ex *Executor) interruptJob() error {
 	var job *store.InboxEntry // the job's start event; nil while no handler is running
 	if running := ex.task.Call(); running != nil {
@@ -288,8 +299,8 @@ func (ex *Executor) interruptJob() error {
 	}
 	switch {
 	case job == nil && ex.def.OnFailure != nil:
-		// It is not known yet whether the job's function or OnFailure will run. After an error the scheduler asks
-		// again.
+		// It is not known yet whether the job's function or OnFailure will run. The error makes the scheduler repeat
+		// the check later.
 		return errHandlerNotStarted
 	case job != nil && lifecycle.IsExhausted(job):
 		// The job has used up its attempts, so the running handler is OnFailure.

@@ -31,6 +31,7 @@ func (ex *Executor) Classify(e *store.InboxEntry, err error) attempt.Failure {
 	// OnFailure itself has failed. Operators need both errors.
 	case lifecycle.IsExhausted(e) && countsAsFailedAttempt(f):
 		f.Text = "OnFailure: " + f.Text + "\nThe event had failed with: " + originalError
+	// After its last attempt, e is marked as exhausted instead of being parked. Reason then becomes its ExhaustedBy.
 	case ex.hasFallback(e) && ex.reachesHandler(e, err):
 		f.HasFallback = true
 		f.Reason = fault.Text(err)
@@ -49,8 +50,9 @@ func (ex *Executor) hasFallback(e *store.InboxEntry) bool {
 	return ex.def.OnFailure != nil || ex.isNeverParked(e)
 }
 
-// reachesHandler reports whether the failed event e has a handler, and an execution that this handler could work on.
-// Otherwise OnFailure could not run for e either.
+// reachesHandler reports whether e, which has failed with err, is an event that a handler can be called for. It must be
+// readable, not be a stray or a wake event, and have a handler. Its execution must be loaded, belong to this
+// definition, and not stay finished. OnFailure needs the same, so Classify gives no fallback to any other event.
 func (ex *Executor) reachesHandler(e *store.InboxEntry, err error) bool {
 	x := ex.Stored
 	isLoaded := x != nil

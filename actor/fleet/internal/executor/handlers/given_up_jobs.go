@@ -17,8 +17,8 @@ import (
 // their callers, who would otherwise keep waiting.
 
 // isNeverParked reports whether e starts a job that ends as failed after its last attempt, instead of being parked.
-// That applies to all jobs with WithoutParking. It also applies if a workflow run has called a job without OnFailure:
-// the run acts on the error, so a replay must not let the job take effect later.
+// That applies to all jobs with WithoutParking. It also applies to a job that has no OnFailure and was called by a
+// workflow run. The run acts on the job's error, so no parked event may remain whose replay would run the job later.
 func (ex *Executor) isNeverParked(e *store.InboxEntry) bool {
 	if !ex.isJobStart(e) {
 		return false
@@ -28,8 +28,11 @@ func (ex *Executor) isNeverParked(e *store.InboxEntry) bool {
 	return ex.def.WithoutParking || runGetsError
 }
 
-// failGivenUpJob ends a job that is never parked as failed, if err, the result of handling e, leaves it no further
-// attempt. It then returns the result of adding that step. In all other cases it returns err unchanged.
+// failGivenUpJob ends a job as failed where an ordinary event would be parked. It applies only if e starts a job that
+// is never parked. err is the result of carrying out the verdict v on e.
+//
+// A job without OnFailure ends when err leaves it no further attempt. A job with OnFailure ends here only if OnFailure
+// declines it. The function then returns the result of endJobAsFailed, and in all other cases err unchanged.
 func (ex *Executor) failGivenUpJob(e *store.InboxEntry, v lifecycle.Verdict, err error) error {
 	hasFailed := err != nil && v == lifecycle.Handle && ex.isNeverParked(e)
 	// A cancelled task has not used up an attempt.
@@ -45,12 +48,12 @@ func (ex *Executor) failGivenUpJob(e *store.InboxEntry, v lifecycle.Verdict, err
 	isLastAttempt := f.HasFallback && f.IsLast(e)
 	hasAttemptsLeft := !lifecycle.IsExhausted(e) && !isLastAttempt
 	switch {
-	// OnFailure has declined the job. A job without OnFailure gets here too, through decliningOnFailure, if it was
-	// given up after a refused commit or a crash. Report the original error.
+	// OnFailure has declined the job, and f.Err is the job's own error. A job without OnFailure gets here too, through
+	// decliningOnFailure, if it was marked as exhausted after a refused commit or a crash.
 	case f.Kind == attempt.Declined:
 		return ex.endJobAsFailed(e, f.Err)
-	// OnFailure runs before the job may end. If OnFailure itself fails, an operator has to look at what it has left
-	// half done.
+	// Either OnFailure has yet to run, or it has failed itself. In the second case the event is parked in the end,
+	// because an operator has to look at what OnFailure has left half done.
 	case ex.def.OnFailure != nil:
 		return err
 	case !countsAsFailedAttempt(f), hasAttemptsLeft:
@@ -64,12 +67,14 @@ func (ex *Executor) failGivenUpJob(e *store.InboxEntry, v lifecycle.Verdict, err
 func (ex *Executor) endJobAsFailed(start *store.InboxEntry, jobErr error) error {
 	s := ex.NewStep(start)
 	x := s.Commit.Execution
+	// The step handles the job's first event, so the execution is no longer a placeholder, if it was one.
 	record.Begin(x)
 	if record.IsHaltedBy(x, start) {
 		record.EndSuspension(x) // The step removes the event that halted the execution, so the halt ends too.
 	}
 	s.End(store.StatusFailed, record.Failed, fault.Text(jobErr))
 	ex.recordFinishedJob(x, start)
+	// This tells the job's parent, if it has one.
 	s.Ended()
 	if record.IsCall(&start.Event) {
 		reply, err := failureReply(&start.Event, jobErr)

@@ -18,17 +18,18 @@ import (
 // failedJobsKept is how many failed jobs an id keeps if no retention removes them.
 const failedJobsKept = 100
 
-// archiveReplacedJob makes c move the stored, finished job to the history. c is the commit that stores the id's next
-// job.
+// archiveReplacedJob makes c, the commit that stores the id's next job, move the stored, finished job to the history.
+// [record.EarlierJob] decides whether that job is kept at all. It does nothing if the definition is not a job.
 func (ex *Executor) archiveReplacedJob(c *store.Commit) {
 	if ex.def.Job {
 		hidden.Of(ex.store.Sync()).KeepEarlierJob(c, record.EarlierJob(ex.Stored, ex.def.History))
 	}
 }
 
-// countReplacedSuccess counts a recently succeeded job that the batch's commit has replaced. An id keeps its failed
-// jobs but may not keep the successful ones, so without this count a few failures would look like a failure rate of
-// 100%. The count is skipped for jobs that are parked on failure, because they never end as failed.
+// countReplacedSuccess counts ex.Stored, which the batch's commit has just replaced, if it is a job that succeeded
+// recently. The failure rate of a job is computed from stored jobs and from this count. An id keeps its failed jobs but
+// may not keep the successful ones, so without the count a few failures would look like a rate of 100%. Jobs that are
+// parked on failure need no count, because they never end as failed.
 func (ex *Executor) countReplacedSuccess() {
 	replaced := ex.Stored
 	isRecentSuccess := replaced.Status == store.StatusDone && time.Since(replaced.FinishedAt) < cleanup.Lately
@@ -38,11 +39,12 @@ func (ex *Executor) countReplacedSuccess() {
 	}
 }
 
-// archiveWithdrawnJob adds a job that was cancelled while it waited to the id's history. When several jobs are
-// cancelled together, the execution records only the first, so the others are added here as their starts are removed.
+// archiveWithdrawnJob adds a step to the batch that writes a job to the id's history, because the job was cancelled
+// while its start event waited. When several jobs are cancelled together, the execution records only the first, so the
+// others are added here as their starts are removed. It ignores an event that is not a readable start.
 //
-// It does nothing if the definition keeps no history, unless the job was mended, which means that an operator started
-// it again after a failure. Without the mend, it would have been kept as a failed job.
+// If the definition keeps no history, only a job that an operator has started again after a failure is added, because
+// that job would otherwise have been kept as a failed one.
 func (ex *Executor) archiveWithdrawnJob(start *store.InboxEntry) error {
 	isReadableStart := start.Err == nil && start.Event.Kind == record.StartKind
 	if !isReadableStart || !record.StaysIfWithdrawn(&start.Event, ex.def.History) {
@@ -63,11 +65,12 @@ func (ex *Executor) archiveWithdrawnJob(start *store.InboxEntry) error {
 	}
 	job := ex.newCancelledJob(start)
 
-	// The commit only adds the row to the history, and leaves the stored execution as it is. Clearing replacesFinished
-	// keeps submit from moving the stored job to the history too.
+	// The commit only adds the row to the history. So it stores a copy of the stored execution, and undoes a restart
+	// that was made in memory. Clearing replacesFinished keeps submit from moving the stored job to the history too.
 	s := ex.NewStep(start)
 	s.Commit.Execution = ex.Stored.Clone()
 	ex.batch.replacesFinished = false
+	// The commit raises the execution's version, which must not invalidate the notes that are tied to that version.
 	record.PrepareUnrelatedCommit(s.Commit.Execution)
 	hidden.Of(ex.store.Sync()).KeepEarlierJob(&s.Commit, record.RowOfJob(job, ex.def.History))
 	return ex.AddStep(s)
@@ -79,8 +82,8 @@ func (ex *Executor) newCancelledJob(start *store.InboxEntry) *store.Execution {
 	job := record.New(ex.def.Name, ex.id)
 	record.Adopt(job, start)
 	record.End(job, store.StatusCancelled, record.Cancelled, noErrorText)
-	// Only FinishedAt shows that this job ended after the stored one. The stored job may have been ended by a process
-	// whose clock is ahead, so the order is enforced here.
+	// Readers can tell only from FinishedAt that this job ended after the stored one. The stored job may have been
+	// ended by a process whose clock is ahead, so FinishedAt is moved behind that job's if necessary.
 	if earliest := ex.Stored.FinishedAt.Add(time.Millisecond); job.FinishedAt.Before(earliest) {
 		job.FinishedAt = earliest
 	}

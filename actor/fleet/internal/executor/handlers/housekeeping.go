@@ -19,7 +19,7 @@ func (d *Definition) mayRunCode(v lifecycle.Verdict, x *store.Execution) bool {
 		lifecycle.Poke, lifecycle.Join, lifecycle.Unreadable, lifecycle.Foreign:
 		return false
 	case lifecycle.Withdraw:
-		// Taking back a call may cancel the run that the call has started.
+		// Taking back a call may cancel the run that the call has started, and that run then gets a turn to clean up.
 		return d.Workflow && record.IsRun(x)
 	case lifecycle.Cancel:
 		if d.Workflow {

@@ -29,19 +29,22 @@ func (ex *Executor) recordFinishedJob(x *store.Execution, start *store.InboxEntr
 	end := lifecycle.EndOfJob(x, start)
 	// With WithoutRecord, only a failed job keeps its input.
 	end.WithoutInput = ex.def.Unrecorded && x.Status != store.StatusFailed
-	// The key is the id of the start event. When the start of a cancelled job is removed later, archiveWithdrawnJob
-	// needs the key to recognize that this job is already recorded.
+	// The record can include a key, which is the id of the start event. A cancelled job's start may stay in the inbox.
+	// When it is removed, archiveWithdrawnJob would add the job to the history again, unless it finds the key.
 	end.WithKey = record.StaysIfWithdrawn(&start.Event, ex.def.History) && x.Status == store.StatusCancelled
+	// A job that is ended by OnFailure or by a request to cancel had its last attempt, if any, in an earlier task.
 	if ranInThisBatch := !ex.batch.jobAttempt.Began.IsZero(); ranInThisBatch {
 		end.Last = ex.batch.jobAttempt
 	} else {
 		end.Last = ex.def.failedAttempts.last(start.Seq, end.Attempts)
 	}
+	// The stack of a panic comes from the event's row, or else from the attempt that has just ended.
 	end.Stack = cmp.Or(end.Stack, end.Last.Stack)
 	// The record may grow the execution to half of the size limit. The other half is left for the rest of the
 	// execution's JSON, and for what the job writes with its end.
 	maxBytes := hidden.Of(ex.store.Sync()).MaxState() / 2
-	// Every job's id is reusable. Setting the mark after the record is added would copy the record.
+	// Every job's id is reusable, so finishBatch would set this mark anyway. The mark and the record are in the same
+	// JSON object, and setting the mark first saves copying the record.
 	record.MarkReusable(x)
 	record.KeepJob(x, end, maxBytes)
 }
@@ -58,8 +61,8 @@ func (ex *Executor) recordJobAttempt(e *store.InboxEntry, began time.Time, took 
 	ex.countJobAttempt(began, took, err)
 }
 
-// rememberJobAttempt keeps an attempt of a job for [Executor.recordFinishedJob]. start is the job's start event, and err
-// is the attempt's result.
+// rememberJobAttempt keeps an attempt of a job for [Executor.recordFinishedJob]. start is the job's start event, and
+// err is the attempt's result.
 func (ex *Executor) rememberJobAttempt(start *store.InboxEntry, began time.Time, took time.Duration, err error) {
 	ex.batch.jobAttempt = record.Attempt{Began: began, Took: took, Process: lease.WorkerName()}
 	// After a failure the job may end in a later task, which has another batch.
@@ -67,7 +70,7 @@ func (ex *Executor) rememberJobAttempt(start *store.InboxEntry, began time.Time,
 		attemptNumber := start.Attempts + 1
 		ex.def.failedAttempts.remember(start.Seq, attemptNumber, ex.batch.jobAttempt)
 	}
-	// Only this task needs the stack from memory. A later task finds it in the event's row.
+	// The stack is added only now, so that failedAttempts does not keep it. A later task finds it in the event's row.
 	if panicked, ok := errors.AsType[*actor.PanicError](err); ok {
 		ex.batch.jobAttempt.Stack = string(panicked.Stack)
 	}
@@ -103,7 +106,8 @@ type numberedAttempt struct {
 // attemptsPerGeneration is the capacity of each map in failedAttempts. At least this many attempts are remembered.
 const attemptsPerGeneration = 2048
 
-// remember stores a as the attempt with the given number of the job whose start event is seq.
+// remember stores the failed attempt a under seq, the sequence number of its job's start event. number counts the job's
+// attempts from 1. If the recent generation is full, the older one is forgotten.
 func (f *failedAttempts) remember(seq int64, number int, a record.Attempt) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
@@ -114,8 +118,8 @@ func (f *failedAttempts) remember(seq int64, number int, a record.Attempt) {
 	f.recent[seq] = numberedAttempt{Attempt: a, number: number}
 }
 
-// last returns the last attempt of the job whose start event is seq, given how many of its attempts have ended. The
-// result is zero if another process made that attempt, or if it has been forgotten.
+// last returns the last attempt of the job whose start event has the sequence number seq. endedAttempts is how many
+// attempts the job has had. The result is zero if another process made the last attempt, or if it has been forgotten.
 func (f *failedAttempts) last(seq int64, endedAttempts int) record.Attempt {
 	f.mu.Lock()
 	defer f.mu.Unlock()

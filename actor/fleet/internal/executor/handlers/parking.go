@@ -18,6 +18,7 @@ func (ex *Executor) BeforePark(e *store.InboxEntry, f attempt.Failure) error {
 	if err := ex.scheduleNextTick(e); err != nil {
 		return err
 	}
+	// The execution does not need a stray or a refused event in order to continue, so such an event does not halt it.
 	isUnwanted := isStray(f.Err) || errors.Is(f.Err, record.ErrRefused)
 	switch ex.def.DecideParking(ex.Stored, e, isUnwanted) {
 	case lifecycle.HaltStored:
@@ -32,8 +33,9 @@ func (ex *Executor) BeforePark(e *store.InboxEntry, f attempt.Failure) error {
 	return nil
 }
 
-// scheduleNextTick sets the next tick if e is the tick of a schedule, so that parking e does not stop the schedule. If
-// the process crashes before e is parked, e gets another attempt.
+// scheduleNextTick commits the next tick if e is the pending tick of a schedule. Normally the step for e sets the next
+// tick, so parking e would stop the schedule. The commit does not remove e: if the process crashes before e is parked,
+// e gets another attempt.
 func (ex *Executor) scheduleNextTick(e *store.InboxEntry) error {
 	s, err := ex.task.Env.Control.SkipTick(ex.ctx, e)
 	if err != nil {
@@ -49,12 +51,13 @@ func (ex *Executor) scheduleNextTick(e *store.InboxEntry) error {
 // a copy of the stored execution, or the next run of a reused id.
 func (ex *Executor) halt(x *store.Execution, e *store.InboxEntry, eventErr error) error {
 	record.Halt(x, e, fault.Text(eventErr))
+	// A run also notes which event has parked it, and shows the state "parked" if it has had no step yet.
 	if ex.def.Workflow {
 		record.ParkRun(x, e)
 	}
-	// Terminate withdraws the waiting events of an execution that has not begun or is marked as reusable, so that they
-	// do not restart it: see [lifecycle.TerminationWithdraws]. After Resume, x counts as begun, so it needs the mark
-	// now.
+	// The mark normally comes with the first step, but an operator's Resume can make x count as started without a step.
+	// Terminate withdraws the waiting events of a started execution only if it has the mark: see
+	// [lifecycle.TerminationWithdraws]. Without the mark, those events would restart the terminated id.
 	const isCommittedAnyway = true
 	if ex.def.NeedsReuseMark(x, isCommittedAnyway) {
 		record.MarkReusable(x)
@@ -73,8 +76,9 @@ func (ex *Executor) halt(x *store.Execution, e *store.InboxEntry, eventErr error
 	return ex.commitBeforeParking(&s.Commit, "fleet: an event is parked, but its execution cannot be suspended")
 }
 
-// markParkedNextRun records in the finished execution that the parked event e belongs to the id's next run. Readers
-// would otherwise conclude from the timestamps that e is older, and show the finished run's result.
+// markParkedNextRun commits a note in the finished execution that e, which is about to be parked, belongs to the id's
+// next run. e was sent before the finished run began, or at about that time. Without the note, readers would take e for
+// the older of the two, and show the finished run's result.
 func (ex *Executor) markParkedNextRun(e *store.InboxEntry) error {
 	x := ex.Stored.Clone()
 	record.PrepareUnrelatedCommit(x)
@@ -87,6 +91,7 @@ func (ex *Executor) markParkedNextRun(e *store.InboxEntry) error {
 func (ex *Executor) storeChildWithParent(start *store.InboxEntry) error {
 	x := ex.Stored.Clone()
 	record.Adopt(x, start)
+	// No handler has succeeded, so this commit must not make the child count as started.
 	record.KeepUnstarted(x)
 	return ex.commitBeforeParking(&store.Commit{Execution: x}, "fleet: a child whose start is parked may not know its parent")
 }

@@ -15,11 +15,12 @@ import (
 // shared_id.go of package lifecycle.
 
 // declineChild tells a parent that its child will not start, because the id is taken or the child was cancelled with
-// all jobs of that id.
+// all jobs of that id. The message is normally sent by a step that leaves the execution at the id unchanged.
 func (ex *Executor) declineChild(start *store.InboxEntry) error {
 	s := ex.NewStep(start)
-	// NewStep may have given the execution the declined child's parent, so start from a fresh copy. If the batch has no
-	// step yet, also undo a restart in memory, which must not be stored without a step.
+	// NewStep may have given the step's execution the declined child's parent, so replace it with a fresh copy. If the
+	// batch has no step yet, copy the stored execution. That also undoes a restart in memory, which may be stored only
+	// together with the new run's first step.
 	if ex.batch.needsCommit {
 		s.Commit.Execution = ex.batch.commit.Execution.Clone()
 	} else {
@@ -27,7 +28,7 @@ func (ex *Executor) declineChild(start *store.InboxEntry) error {
 		ex.batch.replacesFinished = false
 	}
 	outcome := ex.def.DeclinedAs(ex.Stored, ex.batch.commit.Execution, start)
-	// The parent may never wait for its child, and then nobody would notice.
+	// The parent may never wait for its child. Without this warning, nobody would then notice that the id was taken.
 	if outcome == record.Taken {
 		ex.log.Warn("fleet: a child does not start, since its id is taken", "definition", ex.def.Name, "execution", ex.id)
 	}
@@ -35,15 +36,17 @@ func (ex *Executor) declineChild(start *store.InboxEntry) error {
 	if s.Err != nil {
 		return s.Err
 	}
-	// The id belongs to another definition. A commit would change its version, and make its owner's next commit
-	// conflict.
+	// If the id belongs to another definition, the message is sent without a commit. A commit would change the version
+	// of that definition's execution, and make its next commit conflict.
 	if ex.Stored.DefinitionID != ex.def.Name {
 		return ex.sendDeclined(s, start)
 	}
 	return ex.AddStep(s)
 }
 
-// cancelWaitingChild tells a parent that its child is cancelled, and then removes the child's start event.
+// cancelWaitingChild tells a parent that its child is cancelled, and then removes the child's start event. Neither
+// write is part of the batch's commit, because the execution at the id is not that child. The step is used only to
+// build the message.
 func (ex *Executor) cancelWaitingChild(start *store.InboxEntry) error {
 	s := ex.NewStep(start)
 	s.Decline(start, record.Cancelled)

@@ -18,6 +18,7 @@ func (ex *Executor) findLostTicks() (lost []store.InboxEntry, err error) {
 		_, found, _ := record.ScheduleOf(ex.Stored, timer)
 		return found
 	}
+	// Stops lists the timers that the commit stops or sets again.
 	if !slices.ContainsFunc(ex.batch.commit.Stops, hasSchedule) {
 		return nil, nil
 	}
@@ -59,8 +60,8 @@ func (ex *Executor) reportSkippedTicks(successor *effects.Successor) {
 	if !hasSkipped {
 		return
 	}
-	// A definition may have a timer in each of a million executions, so it is reported only once. A periodic job has a
-	// single schedule, and is reported every time.
+	// A definition may have a timer in each of a million executions, so a process warns only once for each definition.
+	// A periodic job has a single schedule, so it is reported every time.
 	if ex.holdsPeriodicSchedule() || ex.process.IsNewMistake(ex.def.Name, text) {
 		ex.log.Warn(text, "definition", ex.def.Name, "execution", ex.id, "late_tick", successor.Last, "first_skipped", firstSkipped, "next_tick", successor.Tick)
 	}

@@ -52,7 +52,8 @@ func (tr *tracer) beginEvent(e *store.InboxEntry) {
 	}
 }
 
-// recordEffects adds the timers and sends in c, the commit of a step, to the current event.
+// recordEffects marks the current event as handled, and adds the stopped timers and the sends in c, the commit of its
+// step. Wake events are the fleet's own, and are left out.
 func (tr *tracer) recordEffects(c *store.Commit) {
 	if tr == nil {
 		return
@@ -92,7 +93,8 @@ func (tr *tracer) recordRejection(r *process.Rejection) {
 	}
 }
 
-// endEvent adds the current event to those that the commit removes.
+// endEvent completes the current event with its duration, and adds it to the entry. It is called only for an event that
+// the commit removes.
 func (tr *tracer) endEvent() {
 	if tr != nil {
 		e := tr.current
@@ -103,8 +105,11 @@ func (tr *tracer) endEvent() {
 	}
 }
 
-// tracedEvent describes e for the timeline, with the error of its last failed attempt.
+// tracedEvent describes e for the timeline, with the error of its last failed attempt. If withPayload is true, it
+// includes e's data, or only the size of that data if it is too large.
 func tracedEvent(e *store.InboxEntry, withPayload bool) timeline.Event {
+	// The row's error text may include a note of the fleet, which is not part of the error. For an exhausted event, the
+	// timeline shows the error of its own handler, and not that of OnFailure.
 	failure, _ := inboxrow.SplitNote(e.Error)
 	if lifecycle.IsExhausted(e) {
 		failure = e.ExhaustedBy
@@ -132,16 +137,17 @@ func tracedEvent(e *store.InboxEntry, withPayload bool) timeline.Event {
 	return traced
 }
 
-// tracedDueTime returns when e was due, or the zero time if its row does not show that. Times up to
-// [inboxrow.DelegatedAt] are not real due times, but mark a row as urgent or delegated, for example.
+// tracedDueTime returns when e was due, or the zero time if its row does not show that. A row's due time can also be a
+// marker: times up to [inboxrow.DelegatedAt] mean that the row is urgent or delegated, for example.
 func tracedDueTime(e *store.InboxEntry) time.Time {
-	// A replay, or a delegation by release 0.5, overwrites the row's due time. The time of creation can stand in for
-	// it, but not for a timer, which was created long before it was due.
+	// A replay, or a delegation by release 0.5, replaces the row's due time with a marker. The time of creation can
+	// stand in for the due time, but not for a timer, which was created long before it was due.
 	rowHasDueTime := e.At.After(inboxrow.DelegatedAt)
 	isTimer := strings.HasPrefix(e.Event.Kind, record.TimerPrefix)
 	if isTimer && !rowHasDueTime {
 		return time.Time{}
 	}
+	// Since is when the event was created or fell due, whichever is later.
 	due := time.UnixMicro(feed.RowOf(e).Since)
 	isRealTime := due.After(inboxrow.DelegatedAt) && due.Before(record.LastDue)
 	if !isRealTime {
@@ -178,8 +184,9 @@ func (ex *Executor) addTraceToCommit() error {
 	return err
 }
 
-// traceParking records in the timeline why e is parked, because a replay clears the error in e's row. An execution that
-// was never stored gets no entry, because nothing would ever delete that entry.
+// traceParking records in the timeline why e is parked, because a replay clears the error in e's row. It needs
+// WithTrace, and a stored execution of this definition: nothing would ever delete the entry of an execution that was
+// never stored. If the write fails, it only logs a warning, so that e is still parked.
 func (ex *Executor) traceParking(e *store.InboxEntry, failure string) {
 	isLoaded := ex.Stored != nil
 	hasOwnRow := isLoaded && isStored(ex.Stored) && ex.Stored.DefinitionID == ex.def.Name

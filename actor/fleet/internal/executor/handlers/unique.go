@@ -29,8 +29,9 @@ const (
 // that job. The old row is to be removed without a step.
 var errSentAgain = errors.New("the event was sent again")
 
-// takeDuplicate merges the duplicates of a unique job, and makes its step s remove the last of them. It does nothing
-// for other events. It returns errSentAgain if the job must not run now.
+// takeDuplicate merges the duplicates of a unique job, whose start event is job. It removes all but the last at once,
+// and makes the job's step s remove the last. It does nothing for other events. It returns errSentAgain if the job must
+// wait for another job of its id.
 func (ex *Executor) takeDuplicate(s *effects.Step, job *store.InboxEntry) error {
 	if !ex.def.Job || !lifecycle.MayStandForOthers(job) {
 		return nil
@@ -40,6 +41,7 @@ func (ex *Executor) takeDuplicate(s *effects.Step, job *store.InboxEntry) error 
 	// During the merge, the task may have been cancelled, or another process may have taken the execution over.
 	hasLostExecution := err == nil && !ex.host.IsSoleHandler()
 	switch {
+	// A refused write would be refused again, so it counts as a failure of the job. The errors below do not.
 	case errors.Is(err, errSentAgain), attempt.Refused(err):
 		return err
 	case isEventGone, hasLostExecution:
@@ -53,11 +55,12 @@ func (ex *Executor) takeDuplicate(s *effects.Step, job *store.InboxEntry) error 
 	return nil
 }
 
-// mergeDuplicates removes all duplicates of job except the last, and returns that one, or nil.
+// mergeDuplicates removes all duplicates of job except the last, and returns that one, or nil. The job's commit will
+// remove it.
 //
-// Only the first attempt may choose the duplicate, because a retry resumes old work and would not do the work of a
-// newer send. The choice is therefore saved in a checkpoint. If an earlier attempt has saved another choice, that one
-// applies.
+// Only the first attempt may choose that duplicate. A retry continues from the first attempt's checkpoints, so it would
+// not do the work of a newer send. The choice is therefore saved in a checkpoint. SaveCheckpoint keeps an existing
+// value and returns it, and the earlier attempt's choice then applies.
 func (ex *Executor) mergeDuplicates(job *store.InboxEntry) (*store.InboxEntry, error) {
 	last, err := ex.dropDuplicatesExceptLast(job)
 	if err != nil {
@@ -99,10 +102,11 @@ func (ex *Executor) duplicateFromCheckpoint(job *store.InboxEntry, checkpoint st
 	return &sends[0], nil
 }
 
-// dropDuplicatesExceptLast removes the duplicates of a job that has not begun, page by page, and returns the one that
-// stays, or nil. If another job of the id has already begun, it sends job again behind that one, and returns
-// errSentAgain.
+// dropDuplicatesExceptLast removes the duplicates of job, page by page, and returns the one that stays, or nil. If job
+// has had an attempt, it removes nothing and returns nil. If another job of the id has already begun, it sends job
+// again to run after that one, and returns errSentAgain.
 func (ex *Executor) dropDuplicatesExceptLast(job *store.InboxEntry) (last *store.InboxEntry, _ error) {
+	// The reach selects the sends that count as duplicates: those that are due, or have the same delay as job.
 	reach := lifecycle.ReachOf(job, time.Now())
 	for range maxDuplicatePages {
 		merge := lifecycle.Merge{Job: job, Reach: reach, Taken: ex.batch.commit.Takes}

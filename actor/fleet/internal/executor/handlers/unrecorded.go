@@ -25,11 +25,12 @@ func (ex *Executor) needsNoRecord() bool {
 	hasParent := x.ParentID != ""
 	isPlainSuccess := x.Status == store.StatusDone && !hasParent && !record.WithdrawnUpTo.In(x)
 	hasEffects := ex.batch.hasSQL || len(ex.batch.commit.Sends) > 0 || len(ex.batch.commit.Labels) > 0
+	// A removal is not fenced, so it is used only while no other process can be running the job.
 	return isPlainSuccess && !hasEffects && ex.host.IsSoleHandler()
 }
 
-// dropUnrecorded removes the batch's events, and the duplicate of a unique job if there is one. It stores the replies
-// in the same write.
+// dropUnrecorded ends a job that needs no record. It removes the batch's events, and the duplicate of a unique job if
+// there is one. A call is removed together with storing its reply.
 func (ex *Executor) dropUnrecorded() error {
 	events := ex.batch.events
 	duplicate := ex.batch.duplicate
@@ -37,13 +38,14 @@ func (ex *Executor) dropUnrecorded() error {
 	if takesDuplicate {
 		events = append(slices.Clip(events), duplicate)
 	}
-	// Count the success first, because the outcome of the removal may stay unknown. A job that runs again is counted
-	// again.
+	// The job leaves no row, so its success is counted here for the job's failure rate. That happens before the
+	// removal, whose outcome may stay unknown. A job that runs again is counted again.
 	ex.process.Successes.Add(ex.def.Name, clock.Now(ex.store.Sync().Engine()))
 	drop := func() error { return ex.process.Drop(ex.ctx, events, ex.batch.commit.Replies) }
 	if err := ex.Persist(drop); err != nil {
 		return err
 	}
+	// The duplicate is not one of the task's events, so the scheduler has to be told separately that it is gone.
 	if takesDuplicate {
 		ex.host.EventsConsumed([]int64{duplicate.Seq})
 	}

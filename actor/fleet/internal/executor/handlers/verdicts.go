@@ -30,7 +30,8 @@ func (ex *Executor) ApplyVerdict(v lifecycle.Verdict, e *store.InboxEntry) error
 	case lifecycle.Complete:
 		return ex.announceEnd(e)
 	case lifecycle.TellParent:
-		// If the execution knew its parent when it ended, the parent has been told already.
+		// e is the start of a child that has already finished. If the child knew its parent when it ended, the parent
+		// has been told. Otherwise NewStep takes the parent from e.
 		if x.ParentID != "" {
 			return nil
 		}
@@ -42,6 +43,8 @@ func (ex *Executor) ApplyVerdict(v lifecycle.Verdict, e *store.InboxEntry) error
 	case lifecycle.Stray:
 		return ex.handleStray(x, e)
 	case lifecycle.Ignore:
+		// The event is removed without a step. Only a cancelled event is logged, and kept in the history if it is a
+		// job.
 		if !record.IsWithdrawn(x, e) {
 			return nil
 		}
@@ -82,6 +85,8 @@ func (ex *Executor) performAndAddStep(e *store.InboxEntry, isChildEnd bool) erro
 func (ex *Executor) PerformStep(s *effects.Step, e *store.InboxEntry, isFirstEvent, isChildEnd bool) error {
 	x := s.Commit.Execution
 	s.First = isFirstEvent
+	// x may have been stored before, as a placeholder or as the id's earlier run. It now gets the definition's
+	// priority, stops being a placeholder, and is cleared of the earlier run's timers.
 	if isFirstEvent {
 		x.Priority = ex.def.Priority
 		record.Begin(x)
@@ -94,12 +99,15 @@ func (ex *Executor) PerformStep(s *effects.Step, e *store.InboxEntry, isFirstEve
 		if err != nil {
 			return err
 		}
-		// The end of a child that is not running changes nothing. The empty step is still committed, which detects an
-		// outdated state. A run gets its turn anyway, because a turn that was cut short may have recorded the end.
+		// The end of a child that x does not count as running needs no handler. The empty step is still committed, so
+		// that the commit conflicts if x is outdated. A workflow run gets its turn anyway, because an earlier turn may
+		// have recorded the child's end and then been cut short.
 		if !isRunningChild && !ex.def.Workflow {
 			return nil
 		}
 	}
+	// nextTick is nil unless e is the tick of a schedule. Repeat sets it below, unless the handler ends or replaces the
+	// schedule.
 	nextTick, err := effects.SuccessorOf(x, e, time.Now())
 	if err != nil {
 		return err
@@ -114,14 +122,15 @@ func (ex *Executor) PerformStep(s *effects.Step, e *store.InboxEntry, isFirstEve
 	}
 	if x.Status.Finished() {
 		ex.recordFinishedJob(x, e)
-		s.Ended()
+		s.Ended() // This tells the parent and the callers, and cancels the children of a cancelled execution.
 		ex.wakeForParkedStart(s)
 	}
 	return s.Err
 }
 
-// dispatch calls the handler for e. Without one, a request to cancel just ends the execution, and any other event
-// normally fails with record.ErrUnhandled, which leaves it to a program that has a handler.
+// dispatch calls the handler for e. If there is no handler, a request to cancel just ends the execution, and the end of
+// a child succeeds unless another program may handle it. Any other event fails with record.ErrUnhandled, which leaves
+// it to a program that has a handler.
 func (ex *Executor) dispatch(s *effects.Step, e *store.InboxEntry, isFirstEvent, isChildEnd bool) error {
 	if h := ex.def.handlerForEvent(e); h != nil {
 		err := ex.callHandler(h, s, e)
@@ -133,6 +142,7 @@ func (ex *Executor) dispatch(s *effects.Step, e *store.InboxEntry, isFirstEvent,
 	}
 	kind := e.Event.Kind
 	if kind == record.CancelKind {
+		// If the request is the first event, Abort also notes that the execution never had a state.
 		s.Abort(record.Cancelled, isFirstEvent)
 		return nil
 	}
@@ -149,13 +159,14 @@ func (ex *Executor) dispatch(s *effects.Step, e *store.InboxEntry, isFirstEvent,
 	return nil
 }
 
-// callHandler calls h for e and returns its error, with a panic turned into an error. It also updates what the process
-// knows about h, which decides whether h may share a batch or take direct calls.
+// callHandler calls h for e and returns its error, with a panic turned into an error. It also records what the call has
+// shown about h, which decides whether h may share a batch or take direct calls, and records the attempt of a job.
 func (ex *Executor) callHandler(h *Handler, s *effects.Step, e *store.InboxEntry) error {
 	call := ex.variant.StartCall(ex.observedName(e), h, s, e)
 	err := fault.Safely(func() error { return ex.variant.Invoke(call, h, s) })
 	stepSucceeded := err == nil && s.Err == nil
-	// A handler can end its execution as failed without returning an error.
+	// A handler can end its execution as failed without returning an error. The observer must still see a failure, and
+	// Commit logs it.
 	if x := s.Commit.Execution; stepSucceeded && x.Status == store.StatusFailed {
 		call.MarkFailed(x.Error)
 		ex.batch.endedAsFailed = true
@@ -173,6 +184,7 @@ func (ex *Executor) observedName(e *store.InboxEntry) string {
 		return "OnFailure"
 	}
 	// A kind without a handler of its own goes to the catch-all handler, and is reported under that handler's name.
+	// Without an observer the name is not used, so the lookup is skipped.
 	if ex.process.Observed && ex.def.Handlers[e.Event.Kind] == nil {
 		return lifecycle.AnyKind
 	}
@@ -190,15 +202,18 @@ func (ex *Executor) StartCall(name string, h *Handler, s *effects.Step, e *store
 	return c
 }
 
-// StartCallWith begins a call whose context has the values and the parent span in carried. It returns the call and the
-// call's own tracing span. The events that s sends carry that span.
+// StartCallWith is StartCall with a context that has the values and the parent span in carried. It returns the call and
+// the call's own tracing span.
 func (ex *Executor) StartCallWith(carried record.Carried, name string, h *Handler, s *effects.Step, e *store.InboxEntry) (*invoke.Call, record.Span) {
 	x := s.Commit.Execution
 	c := ex.task.Start(name, h.Timeout, e, carried)
+	// Package invoke has no access to the execution. It needs the first two facts for the handler's stream, and the
+	// prefix is applied to the jobs that the handler enqueues.
 	c.IsNewExecution = !isStored(x)
 	c.ChosenBy = record.ChosenBy(x)
 	c.Prefix = record.PrefixOf(x)
 	span := ex.process.Observer.Span(c.Ctx)
+	// The events that s sends inherit the span of s.Event, so this makes the call their parent span.
 	if isTraced := span.Parent != ""; isTraced {
 		s.Check(record.SetSpan(&s.Event, span))
 	}
@@ -210,7 +225,8 @@ func (ex *Executor) StartCallWith(carried record.Carried, name string, h *Handle
 func (ex *Executor) handleStray(x *store.Execution, e *store.InboxEntry) error {
 	facts := lifecycle.StrayEvent{Execution: x}
 	decision, missingFact := ex.def.DecideStray(&facts)
-	// The decision depends on whether the event that would begin the execution is parked, so look for that event.
+	// If the event that would begin the execution is parked, e is parked too, because a replay may yet make it useful.
+	// So look for such an event.
 	if missingFact == lifecycle.LacksParkedCreator {
 		isParkedCreator := func(other *store.InboxEntry) bool { return ex.def.HoldsUpBeginning(x, other) }
 		creator, err := ex.inbox.FindLasting(ex.ctx, isParkedCreator)
@@ -227,7 +243,8 @@ func (ex *Executor) handleStray(x *store.Execution, e *store.InboxEntry) error {
 		return fault.Permanent(record.ErrFirstParked)
 	}
 	dropReason := invoke.Stray
-	// The event is a start that was sent with For. Without reuse, its subject can never get another run.
+	// A start that was sent with the option For gets its own reason in the log: its subject has had a run, and without
+	// reuse it can never get another.
 	if !ex.def.Reuse && record.ClaimedSubject(&e.Event) {
 		dropReason = invoke.SubjectTaken
 	}
@@ -240,9 +257,9 @@ func isStray(err error) bool {
 	return errors.Is(err, record.ErrStray) || errors.Is(err, record.ErrFirstParked)
 }
 
-// announceEnd handles a wake event for a finished execution. Whoever ended the execution may not have told its parent,
-// all of its children or its callers, so announceEnd does that. It also removes the delayed and parked events that were
-// cancelled with the execution.
+// announceEnd handles the wake event e for a finished execution, and completes what its end has left undone. It removes
+// the delayed calls and the starts that were cancelled with the execution. It tells the parent, the children or the
+// callers, if they have not been told. If the execution held the schedule of a periodic job, it restarts that.
 func (ex *Executor) announceEnd(e *store.InboxEntry) error {
 	if err := ex.answerDelayedCalls(); err != nil {
 		return fault.Unreachable(err)
@@ -256,8 +273,11 @@ func (ex *Executor) announceEnd(e *store.InboxEntry) error {
 	}
 	wasEndedByOtherService := record.WakeIn(e).Outside
 	switch {
-	case wasEndedByOtherService: // Nobody has been told yet.
+	// Another service has only changed the status, so nobody has been told yet.
+	case wasEndedByOtherService:
 		s.Ended()
+	// There may be too many children or callers for one commit. The step that reaches the limit sends a wake event, and
+	// the work continues here.
 	case effects.HasChildrenToCancel(s.Commit.Execution):
 		s.CancelChildren()
 	default:
@@ -271,8 +291,8 @@ func (ex *Executor) announceEnd(e *store.InboxEntry) error {
 	return ex.AddStep(s)
 }
 
-// restartPeriodicSchedule makes s set up the schedule of a periodic job again, if an operator has ended the execution
-// that holds it. The schedule belongs to the definition, so it must outlive that execution.
+// restartPeriodicSchedule makes s send the event that sets up the schedule of a periodic job, if the execution that
+// holds the schedule has been cancelled. The schedule belongs to the definition, so it must outlive that execution.
 func (ex *Executor) restartPeriodicSchedule(s *effects.Step) {
 	wasCancelled := s.Commit.Execution.Status == store.StatusCancelled
 	if ex.def.Periodic && wasCancelled && ex.holdsPeriodicSchedule() {

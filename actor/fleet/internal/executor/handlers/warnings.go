@@ -15,16 +15,17 @@ import (
 // It stays silent if the execution is stored, because cancelling too late is no mistake. It also stays silent for a
 // parent's request and for a deadline, which may well arrive after retention has removed the execution.
 func (ex *Executor) reportNothingToCancel(request *store.InboxEntry) {
-	// Only a parent signs its request, and a deadline is not urgent, which IsCancelRequest requires.
+	// IsCancelRequest is true only for an urgent request, which excludes a deadline. IsSigned is true for the request
+	// of a parent that has chosen the child's id.
 	isFromCancel := lifecycle.IsCancelRequest(request) && !record.IsSigned(&request.Event)
 	if isFromCancel && !isStored(ex.Stored) {
 		ex.task.Env.Drops.Add(ex.log, request, invoke.NothingToCancel)
 	}
 }
 
-// reportUnstoredWork warns if the commit failed with err because an operator suspended the execution meanwhile. The
-// handler has then done its work, and will do it again. Workflows and direct calls need no warning: a workflow keeps
-// the outcomes of its steps, and a direct call has no outside effects.
+// reportUnstoredWork warns if the batch's commit has conflicted because an operator suspended the execution while the
+// handler ran. The handler has then done its work, and will do it again. err is the commit's error. Workflows and
+// direct calls need no warning: a workflow keeps the outcomes of its steps, and a direct call has no outside effects.
 func (ex *Executor) reportUnstoredWork(err error) {
 	calledHandler := ex.task.Calls > 0
 	mayRepeatWork := calledHandler && !ex.def.Workflow && !ex.isDirectCall()
@@ -32,6 +33,7 @@ func (ex *Executor) reportUnstoredWork(err error) {
 	if !mayRepeatWork || !eventStays {
 		return
 	}
+	// A conflict does not say what has changed, so the execution is read again.
 	x, err := ex.store.Load(ex.ctx, ex.id).Await(ex.ctx)
 	if err != nil { // The next task loads the execution again, and reports the error.
 		return

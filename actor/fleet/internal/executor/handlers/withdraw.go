@@ -8,9 +8,12 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// handleWithdrawal handles a workflow run's request to take back a call that it has made to this execution. The call's
-// handler cannot start meanwhile, because an execution has only one task at a time. withdraw.go in package runs has the
-// caller's side.
+// handleWithdrawal handles a workflow run's request to take back a call that it has made to this execution. A call that
+// has not begun is removed, and a run that exists only for the call is cancelled. Any other call continues, and the
+// caller waits for its reply.
+//
+// The call's handler cannot start meanwhile, because an execution has only one task at a time. withdraw.go in package
+// runs has the caller's side.
 func (ex *Executor) handleWithdrawal(request *store.InboxEntry) error {
 	w := lifecycle.Withdrawal{CallID: record.WithdrawnCall(&request.Event), Execution: ex.batch.commit.Execution}
 	decision, err := ex.decideWithdrawal(&w)
@@ -27,7 +30,8 @@ func (ex *Executor) handleWithdrawal(request *store.InboxEntry) error {
 			return fault.Unreachable(err)
 		}
 	}
-	// The call may have had a turn that was cut short, and nothing else would repeat that turn.
+	// This execution is a run, and a turn for the removed call may have been cut short. Only the call's event would
+	// have repeated that turn, so a resume event takes its place.
 	if decision.ResumeRun {
 		const noOnceKey = ""
 		wake := record.Wake{Discarded: []int64{call.Seq}}

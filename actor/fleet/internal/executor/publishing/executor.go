@@ -59,8 +59,9 @@ func (ex *executor[M]) Classify(_ *store.InboxEntry, err error) attempt.Failure 
 	return fault.Explain(err, ex.publisher.policy)
 }
 
-// Handle passes the first events to the publisher as messages, and reports how many were delivered. An unreadable event
-// or a wake event is no message, so it is handled on its own.
+// Handle delivers events as messages, up to the first unreadable event or wake event, and reports how many were
+// delivered. Neither of those two is a message. If one comes first, it is handled on its own: an unreadable event fails
+// permanently, and a wake event is only removed.
 func (ex *executor[M]) Handle(events []*store.InboxEntry) attempt.Outcome {
 	switch first := events[0]; {
 	case first.Err != nil:
@@ -82,7 +83,7 @@ func (ex *executor[M]) Handle(events []*store.InboxEntry) attempt.Outcome {
 	failedBefore := events[0].Attempts > 0 || events[0].Crashes > 0
 	deliveredCount, err := ex.publisher.deliver(call.PublisherContext(), messages, failedBefore)
 	err = call.End(err)
-	// An outcome's error belongs to the event after the handled ones, and there is none if all were delivered.
+	// An outcome's error belongs to the event after the handled ones. If all were delivered, there is no such event.
 	if deliveredCount == len(events) {
 		err = nil
 	}
@@ -90,9 +91,9 @@ func (ex *executor[M]) Handle(events []*store.InboxEntry) attempt.Outcome {
 	return attempt.Outcome{Handled: deliveredCount, Err: err}
 }
 
-// deliveryTimeout returns the time limit for delivering a number of messages. Each call of the publish function has its
-// own timeout, so this limit only matters if the function ignores that. It leaves time for waiting, for a shared call,
-// and for one call for each message.
+// deliveryTimeout returns the time limit for delivering messageCount messages. Each call of the publish function has
+// its own timeout, so this limit only matters if the function ignores that timeout. The limit covers the worst case:
+// waiting for the running call, a shared call that fails, and then one call for each message.
 func (ex *executor[M]) deliveryTimeout(messageCount int) time.Duration {
 	const year = 365 * 24 * time.Hour
 	const extraCalls = 2 // the shared call, and the time of one more to spare
@@ -106,8 +107,9 @@ func (ex *executor[M]) deliveryTimeout(messageCount int) time.Duration {
 // Persist implements [attempt.Persister].
 func (ex *executor[M]) Persist(write func() error) error { return ex.task.Persist(write) }
 
-// Commit removes the delivered events from the inbox. If that fails, their messages may be delivered again.
-// A publisher stops no timers and sends no events, so stopped and sent are always nil.
+// Commit removes the delivered events from the inbox. If that fails, their messages may be delivered again. The error
+// is marked as a failure of the database, so that it does not use up an attempt. A publisher stops no timers and sends
+// no events, so both slices are always nil.
 func (ex *executor[M]) Commit() (stopped, sent []string, err error) {
 	err = ex.Persist(func() error {
 		_, err := ex.task.Process.Store.DropEntries(ex.task.Ctx, ex.delivered...).Await(ex.task.Ctx)

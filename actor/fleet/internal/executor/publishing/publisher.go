@@ -28,16 +28,16 @@ type publisher[M message] struct {
 	policy  attempt.Policy
 
 	mu             sync.Mutex
-	lastCallNumber int              // the number of the latest batched call
+	lastCallNumber int              // the number of the latest shared call
 	isBusy         bool             // that call is running, and has not yet taken slowCallAfter
 	waiting        []*submission[M] // the submissions for the next call
 }
 
-// submission holds the messages of one execution that wait for a batched call, and afterwards their outcome.
+// submission holds the messages of one execution that wait for a shared call, and afterwards their outcome.
 type submission[M message] struct {
 	messages       []M
 	delivered      int           // how many of the messages were delivered
-	err            error         // the error of the batched call, unless all messages were delivered
+	err            error         // the error of the shared call, unless all messages were delivered
 	wasOnlyMessage bool          // the call had a single message, so err is that message's own
 	isDone         bool          // the call has ended, and the fields above are set
 	wake           chan struct{} // signals that isDone is set, or that this task may make the next call
@@ -46,9 +46,9 @@ type submission[M message] struct {
 // deliver delivers the messages of one execution in order. It returns how many were delivered, and the error of the
 // next one.
 //
-// It first tries a call that is shared with other executions. If that fails, any of its messages may be the cause, so
-// the remaining ones are sent one by one. If failedBefore is true, they are sent one by one from the start, so that
-// they do not fail the messages of others again.
+// It first tries a call that is shared with other executions. If that fails, any of the call's messages may be the
+// cause, so the remaining ones are delivered one by one. failedBefore is true if the first message has failed in an
+// earlier attempt. The shared call is then skipped, so that the message does not make those of other executions fail.
 func (pub *publisher[M]) deliver(ctx context.Context, messages []M, failedBefore bool) (delivered int, err error) {
 	if !failedBefore {
 		shared := pub.deliverShared(ctx, messages)
@@ -75,8 +75,8 @@ func (pub *publisher[M]) deliver(ctx context.Context, messages []M, failedBefore
 	return delivered, nil
 }
 
-// deliverShared queues messages for the next batched call, and waits for their outcome. There is no background
-// goroutine: the first waiting task that finds the publisher free makes the call for all of them.
+// deliverShared queues messages for the next shared call, and waits for their outcome. There is no background
+// goroutine: the first waiting task that finds the publisher free makes the call for all waiting tasks.
 func (pub *publisher[M]) deliverShared(ctx context.Context, messages []M) *submission[M] {
 	s := &submission[M]{messages: messages, wake: make(chan struct{}, 1)}
 	pub.mu.Lock()
@@ -100,10 +100,11 @@ func (pub *publisher[M]) deliverShared(ctx context.Context, messages []M) *submi
 	return s
 }
 
-// publishBatchAndLock delivers batch in one call, stores the outcome in each submission, and wakes their tasks.
+// publishBatchAndLock delivers batch in one shared call, stores the outcome in each submission, and wakes their tasks.
+// It lets the next shared call begin when this one ends, or earlier if this one is slow.
 //
-// The caller must not hold pub.mu, but holds it afterwards. That is also so if the publish function calls
-// runtime.Goexit, because the caller's deferred Unlock then runs.
+// The caller must not hold pub.mu, but holds it afterwards. The lock is taken in a deferred function, so that it is
+// also held if the publish function calls runtime.Goexit. The caller's deferred Unlock would otherwise fail.
 func (pub *publisher[M]) publishBatchAndLock(ctx context.Context, batch []*submission[M], callNumber int) {
 	slowTimer := time.AfterFunc(slowCallAfter, func() {
 		pub.mu.Lock()
@@ -124,7 +125,7 @@ func (pub *publisher[M]) publishBatchAndLock(ctx context.Context, batch []*submi
 	err = fault.Safely(func() error { return pub.callPublish(ctx, all) })
 }
 
-// finishSubmissions stores the outcome of a batched call in its submissions, and wakes their tasks. The call had
+// finishSubmissions stores the outcome of a shared call in its submissions, and wakes their tasks. The call had
 // messageCount messages, and returned publishErr. The caller holds pub.mu.
 func (pub *publisher[M]) finishSubmissions(batch []*submission[M], messageCount int, publishErr error) {
 	// The delivered messages are the first ones of the call, so they are credited to the submissions in order.
@@ -168,8 +169,9 @@ func countDelivered(messageCount int, err error) (delivered int, _ error) {
 // slowCallAfter is how long a call may run before the next one starts alongside it.
 const slowCallAfter = time.Second
 
-// allowNextCall lets the first waiting task make the next batched call. It is called when the call with the given
-// number becomes slow, and when it ends. Only the first of the two has an effect. The caller holds pub.mu.
+// allowNextCall marks the publisher as free, and wakes the first waiting task to make the next shared call. It is
+// called when the call with the given number becomes slow, and when that call ends. Only the earlier of the two has an
+// effect, because by the later one another call may be running. The caller holds pub.mu.
 func (pub *publisher[M]) allowNextCall(callNumber int) {
 	blocksNextCall := pub.isBusy && pub.lastCallNumber == callNumber
 	if !blocksNextCall {

@@ -134,7 +134,7 @@ func (ex *executor) Handle(events []*store.InboxEntry) attempt.Outcome {
 	}
 	firstEventFailed := out.Err != nil && out.Handled == 0
 	if firstEventFailed && !fault.IsUnreachable(out.Err) {
-		out.Err = ex.recoverFromRefusal(out.Err)
+		out.Err = ex.recoverFromFailure(out.Err)
 	}
 	return out
 }
@@ -150,7 +150,7 @@ func (ex *executor) Commit() (stoppedTimers, sentEventIDs []string, err error) {
 	stoppedTimers, sentEventIDs, err = ex.handlers.Commit()
 	switch {
 	case attempt.Refused(err):
-		err = ex.recoverFromRefusal(err)
+		err = ex.recoverFromFailure(err)
 	case errors.Is(err, store.ErrConflict):
 		ex.rescueOutcomes()
 	case err == nil && len(ex.otherTakenSeqs) > 0:

@@ -73,11 +73,13 @@ func overtakesHeld(h runlog.Header, e *store.InboxEntry) bool {
 // holdBehindOthers holds the question e until the other held questions are due, instead of giving the run a turn. That
 // keeps the questions in order: see [overtakesHeld].
 func holdBehindOthers(s *effects.Step, h runlog.Header, e *store.InboxEntry) {
-	x := s.Commit.Execution
 	s.Commit.Sends = append(s.Commit.Sends, record.Hold(*e, time.UnixMicro(h.HeldUntil)))
-	// The run has not moved, so its current position is recorded again for the new commit.
-	record.SetPosition(x, record.PositionIn(x))
+	keepPosition(s.Commit.Execution)
 }
+
+// keepPosition records the position of the run x again, for a commit that does not move the run. A stored position is
+// valid for only one version of the execution, so listings would otherwise stop showing which step the run is at.
+func keepPosition(x *store.Execution) { record.SetPosition(x, record.PositionIn(x)) }
 
 // A question that this program has not declared is delegated, so that a newer program can answer it. But the run's
 // other events wait behind a delegated event. If nobody has taken the question after delegationPeriod, it is therefore
@@ -131,7 +133,6 @@ func leaveToNewerCode(s *effects.Step, h runlog.Header, e *store.InboxEntry) err
 	s.Commit.Sends = append(s.Commit.Sends, record.Hold(*e, until))
 	h.HeldUntil = max(h.HeldUntil, until.UnixMicro())
 	invalidateCopyInMemory(&h)
-	// The run has not moved, so its current position is recorded again for the new commit.
-	record.SetPosition(x, record.PositionIn(x))
+	keepPosition(x)
 	return fault.Permanent(record.SetRunHeader(x, h))
 }

@@ -41,8 +41,8 @@ func UnlessResuming(ctx context.Context, p *process.Process, x *store.Execution)
 	} else if !canBeRetried(x) {
 		return x, nil
 	}
-	request, err := p.EventsOf(x.DefinitionID, x.ID).FindLasting(ctx, resumes)
-	if request != nil || err != nil {
+	resumingEvent, err := p.EventsOf(x.DefinitionID, x.ID).FindLasting(ctx, resumes)
+	if resumingEvent != nil || err != nil {
 		return nil, err
 	}
 	return p.LoadOf(ctx, x.DefinitionID, x.ID) // Such an event may have been handled since x was read.

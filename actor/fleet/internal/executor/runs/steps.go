@@ -91,10 +91,10 @@ func (ex *executor) outcomesCommit(x *store.Execution, outcomes ...*runlog.Entry
 // copy of the run that package flow has kept in memory. Such a copy is valid only while the header has its stamp.
 func invalidateCopyInMemory(h *runlog.Header) { h.Stamp = "" }
 
-// recoverFromRefusal is called when a turn has failed or its commit was refused. It stores the outcomes of the turn's
+// recoverFromFailure is called when a turn has failed or its commit was refused. It stores the outcomes of the turn's
 // steps separately, so that they do not run again, and returns the error for the turn's event. That is refusal, unless
 // one of the cases below applies.
-func (ex *executor) recoverFromRefusal(refusal error) error {
+func (ex *executor) recoverFromFailure(turnErr error) error {
 	outcomes := keepOnlyOutcomes(ex.unsavedEntries)
 	ex.unsavedEntries = nil
 	err := ex.storeOutcomes(ex.handlers.Stored, outcomes)
@@ -110,10 +110,10 @@ func (ex *executor) recoverFromRefusal(refusal error) error {
 	case ex.committedEffectsAlone && err == nil:
 		return fault.Unreachable(store.ErrConflict)
 	// The run is cancelled, and can end without the refused SQL.
-	case canOmitEffects && attempt.Refused(refusal):
-		return ex.omitEffects(refusal)
+	case canOmitEffects && attempt.Refused(turnErr):
+		return ex.omitEffects(turnErr)
 	}
-	return refusal
+	return turnErr
 }
 
 // storeOutcomes adds the outcomes of steps to the run x. The steps without effects share one commit. Each step with

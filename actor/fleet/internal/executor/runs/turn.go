@@ -202,30 +202,37 @@ func (t *runTurn) Finish(h runlog.Header, changed []*runlog.Entry, result json.R
 			h.RetryFrom = ""
 		}
 	}
-	// The id is reusable. Record how far the inbox has come, so that starts which are already stored join this run
-	// instead of beginning another.
 	if t.executor.def.LetsStartsJoin(h) && err == nil {
-		last, snapshot, err := lookup.LastSeqAndSnapshot(t.executor.ctx, t.executor.store.Sync())
-		if err != nil {
-			return fault.Unreachable(err)
+		if err := t.joinWaitingStarts(&h); err != nil {
+			return err
 		}
-		h.JoinedUpTo = last
-		record.SetJoinedAt(x, last, snapshot)
 	}
 	s.Check(t.releaseNextRun())
 	h.Wake = 0 // A finished run needs no timer.
 	return cmp.Or(fault.Permanent(err), t.Suspend(h, changed))
 }
 
+// joinWaitingStarts makes the starts that are already in the inbox join the run that is ending, instead of beginning
+// another run with its id. It records the inbox's last sequence number in the run's header h and in its execution.
+func (t *runTurn) joinWaitingStarts(h *runlog.Header) error {
+	lastSeq, snapshot, err := lookup.LastSeqAndSnapshot(t.executor.ctx, t.executor.store.Sync())
+	if err != nil {
+		return fault.Unreachable(err)
+	}
+	h.JoinedUpTo = lastSeq
+	record.SetJoinedAt(t.pending.Commit.Execution, lastSeq, snapshot)
+	return nil
+}
+
 // EndedChildren implements [turn.Children].
-func (t *runTurn) EndedChildren(open int) (ends []turn.ChildEnd, err error) {
+func (t *runTurn) EndedChildren(runningInJournal int) (ends []turn.ChildEnd, err error) {
 	s := t.pending
 	if isChildEnd := len(s.Changed) > 0; isChildEnd { // The turn's event has marked a running child as finished.
 		if ends, err = t.takeChildEnd(&s.Event); err != nil {
 			return nil, err
 		}
 	}
-	stillAwaited := open - len(ends)
+	stillAwaited := runningInJournal - len(ends)
 	if stillAwaited <= s.Running() {
 		return ends, nil
 	}

@@ -106,10 +106,12 @@ func (ex *executor) retryRun(e *store.InboxEntry) error {
 	return ex.handlers.AddStep(s)
 }
 
-// discardOvertakenRetries discards the requests to retry a failed run that were sent before the request cancel. They
+// discardOvertakenRetries discards the requests to retry a failed run that were sent before cancelRequest. They
 // would otherwise reopen the run after its cancellation.
-func (ex *executor) discardOvertakenRetries(cancel *store.InboxEntry) error {
-	seqs, err := ex.inbox.Lasting(ex.ctx, func(e *store.InboxEntry) bool { return lifecycle.IsOvertakenRetry(e, cancel) })
+func (ex *executor) discardOvertakenRetries(cancelRequest *store.InboxEntry) error {
+	seqs, err := ex.inbox.Lasting(ex.ctx, func(e *store.InboxEntry) bool {
+		return lifecycle.IsOvertakenRetry(e, cancelRequest)
+	})
 	if err == nil {
 		err = ex.task.Env.Control.Discard(ex.ctx, seqs...)
 	}

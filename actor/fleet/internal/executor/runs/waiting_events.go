@@ -26,7 +26,7 @@ const (
 	pollInterval = time.Second
 )
 
-// These are the values for the argument parked of readUnseen.
+// These are the values for the argument wantParked of readUnseen.
 const (
 	parkedEvents   = true
 	unparkedEvents = false
@@ -45,13 +45,13 @@ func (t *runTurn) Arrived() (<-chan struct{}, time.Time) { return t.bell, t.next
 
 // Later implements [turn.Inbox]. It reads groups of waiting events until one has an event for the run's function, or
 // none is left. all is true if no further such event was stored before the call.
-func (t *runTurn) Later(look turn.Look) (events []turn.Event, all bool, err error) {
+func (t *runTurn) Later(look turn.Look) (events []turn.Event, isComplete bool, err error) {
 	t.stopTimeout() // The store has a time limit of its own for the reads.
 	defer t.restartTimeout()
 	for more := true; more && len(events) == 0; {
 		var seqs []int64
 		var rows []store.InboxEntry
-		seqs, all, err = t.findLater(look)
+		seqs, isComplete, err = t.findLater(look)
 		if err == nil {
 			rows, more, err = t.readUnseen(seqs, unparkedEvents)
 		}
@@ -60,9 +60,9 @@ func (t *runTurn) Later(look turn.Look) (events []turn.Event, all bool, err erro
 		}
 		inboxrow.Sort(rows, time.Now(), feed.RowOf)
 		events = t.eventsForFunction(rows)
-		all = all && !more
+		isComplete = isComplete && !more
 	}
-	return events, all, nil
+	return events, isComplete, nil
 }
 
 // handleFailedRead returns the error with which Later fails after the read error err. Only a search must succeed. Any
@@ -78,7 +78,7 @@ func (t *runTurn) handleFailedRead(look turn.Look, err error) error {
 
 // findLater returns the sequence numbers of the run's due events: those that the scheduler knows, and those from the
 // database if look or the poll interval calls for a read. all is true if that read has shown that there are no others.
-func (t *runTurn) findLater(look turn.Look) (seqs []int64, all bool, err error) {
+func (t *runTurn) findLater(look turn.Look) (seqs []int64, isComplete bool, err error) {
 	if isFirstLook := t.bell == nil; isFirstLook {
 		t.bell = make(chan struct{}, 1)
 		t.lastPoll = time.Now()
@@ -90,27 +90,27 @@ func (t *runTurn) findLater(look turn.Look) (seqs []int64, all bool, err error) 
 	if look != turn.Glance || mustPoll && t.isPollDue() {
 		t.lastPoll = time.Now()
 		searchesBacklog := look == turn.Search
-		seqs, all, err = t.executor.inbox.Later(t.executor.ctx, known.UpTo, searchesBacklog)
+		seqs, isComplete, err = t.executor.inbox.Later(t.executor.ctx, known.UpTo, searchesBacklog)
 	}
 	t.nextPoll = known.Next
 	if mustPoll {
 		t.nextPoll = t.lastPoll.Add(pollInterval)
 	}
-	return append(known.Due, seqs...), all, err
+	return append(known.Due, seqs...), isComplete, err
 }
 
 func (l *listener) isPollDue() bool { return time.Since(l.lastPoll) >= pollInterval }
 
 // readUnseen reads up to eventsPerRead of the events in seqs that the turn has not read yet, and marks them as seen. It
 // reports whether more are left, and overwrites seqs. parked selects parked events.
-func (t *runTurn) readUnseen(seqs []int64, parked bool) (rows []store.InboxEntry, more bool, err error) {
+func (t *runTurn) readUnseen(seqs []int64, wantParked bool) (rows []store.InboxEntry, more bool, err error) {
 	seqs = slices.DeleteFunc(seqs, func(seq int64) bool { return t.seen[seq] || seq == t.call.Event.Seq })
 	if len(seqs) == 0 {
 		return nil, false, nil
 	}
 	group := seqs[:min(len(seqs), eventsPerRead)]
 	distinct := slices.Compact(slices.Sorted(slices.Values(group)))
-	rows, err = t.executor.process.Entries(t.executor.ctx, distinct, parked)
+	rows, err = t.executor.process.Entries(t.executor.ctx, distinct, wantParked)
 	if err != nil {
 		return nil, false, err
 	}

@@ -94,16 +94,16 @@ func (ex *executor) discardIfNotBegun(definition string, ids []string, eventIDs 
 	if err != nil {
 		return err
 	}
-	var sent []int64
+	var seqs []int64
 	err = ex.process.VisitEntries(ex.ctx, refs, func(e *store.InboxEntry) {
 		if eventIDs[e.Event.ID] {
-			sent = append(sent, e.Seq)
+			seqs = append(seqs, e.Seq)
 		}
 	})
 	if err != nil {
 		return err
 	}
-	return ex.task.Env.Control.DiscardIf(ex.ctx, sent, ex.hasNotBegun)
+	return ex.task.Env.Control.DiscardIf(ex.ctx, seqs, ex.hasNotBegun)
 }
 
 // hasNotBegun reports whether e, a call or the start of a child, has certainly not begun, and can be discarded without

@@ -158,7 +158,7 @@ type Children interface {
 	RunningChildren() int
 	// EndedChildren returns the end that the turn's event reports, and the ends whose events were discarded. open is
 	// how many children are still running according to the journal.
-	EndedChildren(open int) ([]ChildEnd, error)
+	EndedChildren(runningInJournal int) ([]ChildEnd, error)
 	// EndedChild returns the end that an event from [Inbox.Later] reports, unless that end is already known.
 	EndedChild(Event) ([]ChildEnd, error)
 }
@@ -168,7 +168,7 @@ type Inbox interface {
 	// Later returns the next messages, questions, replies and ends of children that wait behind the turn's event. It
 	// returns each event once, and in order. all is true if no other such event was stored before the call. With
 	// Search, all is always true if there are no events.
-	Later(Look) (events []Event, all bool, err error)
+	Later(Look) (events []Event, isComplete bool, err error)
 	// Arrived says when to call Later again: when the channel delivers a value, or at the returned time unless that is
 	// zero.
 	Arrived() (<-chan struct{}, time.Time)

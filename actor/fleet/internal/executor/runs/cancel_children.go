@@ -15,8 +15,8 @@ import (
 // them already. The request to cancel stays first in the inbox, so the run still sees the cancellation before it sees
 // the ends of its children.
 
-// cancelChildrenEarly cancels the run's children in a commit of its own, if e is a request to cancel the run. It is
-// called by a housekeeping task that has found that e must wait for a worker.
+// cancelChildrenEarly cancels the run's children in a commit of its own, if e is a request to cancel the run and the
+// run's cleanup has not begun yet. It is called by a housekeeping task that has found that e must wait for a worker.
 func (ex *executor) cancelChildrenEarly(e *store.InboxEntry) error {
 	x := ex.handlers.Stored
 	parent, _ := record.ParentOf(x)
@@ -30,14 +30,15 @@ func (ex *executor) cancelChildrenEarly(e *store.InboxEntry) error {
 		return nil
 	}
 	s := effects.New(ex.ctx, ex.store.Sync(), x.Clone())
-	// Give the requests the priority and the values that the run's own turn would give them.
+	// Give the requests to the children the metadata, priority and context values that the run's turn for e would give
+	// them.
 	carried := record.CarriedBy(x)
 	s.Event.Meta = e.Event.Meta
 	s.Priority = carried.Priority
 	record.SetValues(&s.Event, carried.Values)
 	s.CancelChildren()
 	if s.Err != nil || len(s.Commit.Sends) == 0 {
-		return nil // The turn will meet the same error, and handles it.
+		return nil // There is nothing to send, or an error that the turn will meet again and handle.
 	}
 	_, err = ex.task.Commit(&s.Commit)
 	if attempt.Refused(err) {
@@ -49,7 +50,8 @@ func (ex *executor) cancelChildrenEarly(e *store.InboxEntry) error {
 // CancelChildren implements [turn.Children]. It skips the children that cancelChildrenEarly has already asked to end.
 func (t *runTurn) CancelChildren() {
 	x := t.pending.Commit.Execution
-	// Children are numbered by Position. askedEarly is the number up to which they have been asked to end, or 0.
+	// Children are numbered by Position. cancelChildrenEarly has asked those up to askedEarly to end, or none if it is
+	// 0.
 	askedEarly := record.CancelledUpTo.Of(x)
 	for _, row := range t.pending.AllRunning() {
 		if row.Position > askedEarly {

@@ -120,8 +120,9 @@ func (ex *executor) BeforePark(e *store.InboxEntry, f attempt.Failure) error {
 	return ex.handlers.BeforePark(e, f)
 }
 
-// Handle handles events as package handlers does. In addition, it cancels the children of a cancelled run that has to
-// wait for a worker, and saves the outcomes of the steps of a turn that has failed.
+// Handle handles events as package handlers does, and then does what only runs need. If a request to cancel has to wait
+// for a worker, it cancels the run's children at once: see cancel_children.go. If a turn has failed, it stores the
+// outcomes of the turn's steps, unless the error is a conflict or an unreachable database.
 func (ex *executor) Handle(events []*store.InboxEntry) attempt.Outcome {
 	out := ex.handlers.Handle(events)
 	if out.NeedsWorker && ex.task.Scheduled.WouldWait {
@@ -130,8 +131,9 @@ func (ex *executor) Handle(events []*store.InboxEntry) attempt.Outcome {
 		}
 	}
 	if ex.cleanupPending {
-		out.Ending = sched.Closing
+		out.Ending = sched.Closing // The scheduler learns that the run needs a worker for its cleanup.
 	}
+	// A turn never joins a batch that already has events, so only the first event can have had one.
 	firstEventFailed := out.Err != nil && out.Handled == 0
 	if firstEventFailed && !fault.IsUnreachable(out.Err) {
 		out.Err = ex.recoverFromFailure(out.Err)
@@ -145,7 +147,8 @@ func (ex *executor) Persist(write func() error) error { return ex.task.Persist(w
 func (ex *executor) Submit() { ex.handlers.Submit() }
 
 // Commit waits for the turn's last commit: see [handlers.Executor.Commit]. If the commit is refused or conflicts,
-// Commit stores the outcomes of its steps separately, so that those steps do not run again.
+// Commit stores the outcomes of its steps separately, so that those steps do not run again. If it succeeds, Commit
+// makes the scheduler forget the other events that the turn has removed from the inbox.
 func (ex *executor) Commit() (stoppedTimers, sentEventIDs []string, err error) {
 	stoppedTimers, sentEventIDs, err = ex.handlers.Commit()
 	switch {
@@ -159,9 +162,9 @@ func (ex *executor) Commit() (stoppedTimers, sentEventIDs []string, err error) {
 	return stoppedTimers, sentEventIDs, err
 }
 
-// Cache returns the state for the run's next task. It returns nothing for a run whose timer is more than a minute away.
-// The states of such runs would fill the cache, and are rarely needed before they are evicted. The exception is a run
-// that package flow keeps in memory.
+// Cache returns the state that the run's next task may use instead of a load. It returns nothing for a run whose timer
+// is more than a minute away, because such states would fill the cache, and are rarely needed before they are evicted.
+// The exception is a run that package flow keeps in memory, which the stamp in its header shows.
 func (ex *executor) Cache() sched.Cache {
 	c := ex.handlers.Cache()
 	if c.State == nil {
@@ -198,6 +201,8 @@ func (ex *executor) CancelIfEnded() error {
 		ex.task.Cancel()
 		return nil
 	}
+	// A new run has no row either until its first commit. So InterruptDeleted cancels the task only if it finds a wake
+	// event that reports a deletion.
 	if errors.Is(err, store.ErrNotFound) {
 		err = ex.handlers.InterruptDeleted()
 	}
@@ -207,9 +212,9 @@ func (ex *executor) CancelIfEnded() error {
 	return current.interruptIfNeeded(x)
 }
 
-// interruptIfNeeded interrupts the turn if a request to cancel is waiting, or if the run was suspended and has been
-// resumed. It also passes on an operator's request to give up hung steps. stored is the run as it was just read from
-// the database, or nil if there is none.
+// interruptIfNeeded closes the channel of [runTurn.Cancelled] if a request to cancel is waiting, or if the run was
+// suspended and has been resumed. The same search of the inbox also finds an operator's request to give up hung steps,
+// which is carried out here. stored is the run as it was just read from the database, or nil if there is none.
 func (t *runTurn) interruptIfNeeded(stored *store.Execution) error {
 	hasCancelRequest := false
 	err := t.executor.visitLasting(func(e *store.InboxEntry) {

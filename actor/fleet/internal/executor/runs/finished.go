@@ -28,9 +28,9 @@ const (
 
 var errTooManyLateMessages = fmt.Errorf("%w: the run has failed, and keeps no more messages; replay it once the run is mended", record.ErrRefused)
 
-// isLateMessage reports whether the stray event e is a message for a failed run, which a retry of the run should
-// receive. Calls are excluded, because their callers are told that they came too late. With WithStraysParked the
-// message is parked instead.
+// isLateMessage reports whether the stray event e is a message that a failed run should store for its retry. A call is
+// not, because its caller is told that it came too late. Nor is any message if the workflow has WithStraysParked,
+// because the message is then parked.
 func (ex *executor) isLateMessage(e *store.InboxEntry) bool {
 	x := ex.handlers.PendingCommit().Execution
 	mayBeRetried := x.Status == store.StatusFailed && record.IsRun(x) && x.ParentID == ""
@@ -65,7 +65,9 @@ func (ex *executor) storeLateMessage(e *store.InboxEntry) error {
 		Began: arrivalMicros(e),
 	}
 	h.Entries++
+	// runlog.Write stores h.Position, which HeaderOf does not fill in. Keep the position that the run has.
 	h.Position = record.PositionIn(x)
+	// The journal now has a message. MailUnknown stays as it is, so that a retry still looks for parked messages.
 	if h.Mail == runlog.MailNone {
 		h.Mail = runlog.MailKept
 	}
@@ -80,7 +82,9 @@ func arrivalMicros(e *store.InboxEntry) int64 {
 	return min(time.Now().UnixMicro(), sentOrDue)
 }
 
-// replyWithOutcome answers a call that would start a run which has already finished. The reply is that run's outcome.
+// replyWithOutcome answers the call e, which would start a run that has already finished, with that run's outcome. If
+// the outcome is a failure, the run may also record the reply. A retry of the run then removes the reply, so that a
+// repeated call waits for the new outcome.
 func (ex *executor) replyWithOutcome(e *store.InboxEntry) error {
 	s := ex.handlers.NewStep(e)
 	x := s.Commit.Execution
@@ -93,15 +97,14 @@ func (ex *executor) replyWithOutcome(e *store.InboxEntry) error {
 	reply := store.Reply{CallID: record.CallID(&e.Event), Expires: expires, Data: data}
 	commit := ex.handlers.PendingCommit()
 	commit.Replies = append(commit.Replies, reply)
-	// If the reply reports a failure, the run remembers it for a later retry, unless the caller is another run. Only
-	// that change needs the run to be stored.
+	// Another run gets its reply as an event, so there is no row that a retry could remove.
 	if _, isCalledByRun := record.CallingRunOf(&e.Event); isCalledByRun {
 		return nil
 	}
 	hasChanged := record.RememberFailureReplies(x, []store.Reply{reply})
 	if !hasChanged {
-		return nil
+		return nil // The reply alone does not need the run to be stored.
 	}
-	record.PrepareUnrelatedCommit(x)
+	record.PrepareUnrelatedCommit(x) // The run does not move, so its stored position must stay valid.
 	return ex.handlers.AddStep(s)
 }

@@ -22,8 +22,9 @@ func (t *runTurn) Hold(e turn.Event, until time.Time) {
 	c.Sends = append(c.Sends, record.Hold(*e.InboxEntry, until))
 }
 
-// Held implements [turn.Questions]. It finds the held questions in the inbox, and reads them in groups of
-// eventsPerRead.
+// Held implements [turn.Questions]. It finds the questions in the inbox that are held beyond the time after, and passes
+// them to the function each, in groups of up to eventsPerRead. It skips those that this program has not declared, and
+// those that the turn has already read.
 func (t *runTurn) Held(after time.Time, each func([]turn.Event) error) error {
 	ex := t.executor
 	seqs, err := ex.inbox.Lasting(ex.ctx, func(e *store.InboxEntry) bool {
@@ -56,9 +57,11 @@ func (t *runTurn) Held(after time.Time, each func([]turn.Event) error) error {
 // wasHeld reports whether e is a copy of a question that [record.Hold] has made.
 func wasHeld(e *store.InboxEntry) bool { return !record.HeldUntil(&e.Event).IsZero() }
 
-// overtakesHeld reports whether the question e might be answered before earlier questions that are held until a step's
-// backoff ends. The inbox puts e first if it is due before they are, however late it is handled. If the backoff is over
-// by then, e's turn runs the step, and can answer e first.
+// overtakesHeld reports whether a turn for the question e might answer it before earlier questions that are held.
+//
+// Questions that arrive during a step's backoff are held until the run's timer ends the backoff. If e is due before
+// that time, the inbox puts it ahead of them, however late it is handled. If the backoff is over by then, e's turn
+// would run the step and answer e first. A question that has had a turn before does not count as overtaking.
 func overtakesHeld(h runlog.Header, e *store.InboxEntry) bool {
 	const timeToReachStep = time.Second // a generous estimate of how long a turn takes to get to its step
 	hasHeldQuestions := h.HeldUntil != 0
@@ -131,6 +134,7 @@ func leaveToNewerCode(s *effects.Step, h runlog.Header, e *store.InboxEntry) err
 	x := s.Commit.Execution
 	until := time.Now().Add(delegationPause).Truncate(time.Millisecond)
 	s.Commit.Sends = append(s.Commit.Sends, record.Hold(*e, until))
+	// HeldUntil tells later turns that there are held questions. A copy of the run in memory would not know that.
 	h.HeldUntil = max(h.HeldUntil, until.UnixMicro())
 	invalidateCopyInMemory(&h)
 	keepPosition(x)

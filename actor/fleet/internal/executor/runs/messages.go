@@ -29,6 +29,8 @@ func (t *runTurn) Early() ([]turn.Event, error) {
 	if err != nil {
 		return nil, fault.Unreachable(err)
 	}
+	// A group may have no event for the function. Read on in that case, because an empty result means that none is
+	// left.
 	for more := true; more; {
 		var rows []store.InboxEntry
 		rows, more, err = t.readUnseen(slices.Clone(seqs), parkedEvents) // readUnseen overwrites its slice.
@@ -47,8 +49,8 @@ func (t *runTurn) Early() ([]turn.Event, error) {
 func (t *runTurn) Overtakes(e turn.Event) (bool, error) {
 	earlier, err := t.executor.inbox.FindLasting(t.executor.ctx, func(other *store.InboxEntry) bool {
 		lackedRoom := other.Parked && other.Event.Kind == e.Event.Kind && record.ReasonIn(other.Error) == record.NoRoom
-		// An event that was not replayed comes after all parked ones. For a replayed event, only the times of creation
-		// show the order.
+		// An event that was not replayed comes after all parked ones. A replay gives an event a new sequence number, so
+		// only the times of creation then show the order.
 		isEarlier := !e.Replayed || other.Event.CreatedTime.Before(e.Event.CreatedTime)
 		return lackedRoom && isEarlier
 	})
@@ -64,6 +66,7 @@ func (t *runTurn) Return(message *runlog.Entry) {
 	send := store.Send{DefinitionID: t.executor.def.Name, ExecutionID: t.executor.id, At: inboxrow.UrgentAt}
 	arrived := time.UnixMicro(message.Began).UTC()
 	send.Event = store.Event{ID: message.Event, Kind: message.Name, Data: data, CreatedTime: arrived}
+	// A program that has not declared this question has stored it as a message. The mark keeps that from recurring.
 	if t.executor.process.Questions.Has(t.executor.def.Name, message.Name) {
 		record.MarkQuestion(&send.Event)
 	}
@@ -84,8 +87,9 @@ func (t *runTurn) Stray(message *runlog.Entry) (returned bool) {
 	return false
 }
 
-// reportUnreadMessages treats the messages that a terminated run had stored but not received as strays. A run normally
-// does that in its last turn, but Terminate ends it without one.
+// reportUnreadMessages passes the messages that a terminated run had stored but not received to [runTurn.Stray]. A run
+// normally does that in its last turn, but Terminate ends it without one. wake is the event that reports the run's end.
+// Nothing happens for a run that has ended in another way.
 func (ex *executor) reportUnreadMessages(wake *store.InboxEntry) error {
 	x := ex.handlers.PendingCommit().Execution
 	h, begun, _ := runlog.HeaderOf(x)
@@ -96,8 +100,8 @@ func (ex *executor) reportUnreadMessages(wake *store.InboxEntry) error {
 	s := ex.handlers.NewStep(wake)
 	t := &runTurn{executor: ex, pending: s} // No turn is taken. Only the methods Read and Stray are needed.
 	entries, err := t.Read(h.Entries)
-	// Other errors are ignored, because an unreadable journal must not keep callers and children from being told of the
-	// end.
+	// Only an unreachable database makes the event wait. An unreadable journal is ignored, because it must not keep the
+	// run's callers and children from being told of the end.
 	if fault.IsUnreachable(err) {
 		return err
 	}

@@ -19,11 +19,12 @@ import (
 // end the run without making the event due again.
 const nextRunDelay = time.Minute
 
-// postponeForNextRun replaces e with a copy that is due later, and records in the execution that such events exist.
+// postponeForNextRun sends a copy of e that is due later, in the commit that removes e. It also marks the execution, so
+// that the messages behind e are postponed too, and releaseNextRun knows that there are events to look for.
 func (ex *executor) postponeForNextRun(e *store.InboxEntry) error {
 	s := ex.handlers.NewStep(e)
 	x := s.Commit.Execution
-	record.PrepareUnrelatedCommit(x)
+	record.PrepareUnrelatedCommit(x) // The run does not move, so its stored position must stay valid.
 	record.MarkNextRunWaits(x)
 	s.Commit.Sends = append(s.Commit.Sends, record.PutOff(*e, time.Now().Add(nextRunDelay)))
 	return ex.handlers.AddStep(s)
@@ -45,8 +46,8 @@ func (t *runTurn) releaseNextRun() error {
 	if err != nil {
 		return fault.Unreachable(err)
 	}
-	// The senders' clocks may differ, so the events are ordered by their original sequence numbers, and all get the due
-	// time of the first.
+	// Restore the original order. The events' own due times could change it, because the senders' clocks may differ. So
+	// they are sent in the order of their original sequence numbers, and all get the due time of the first.
 	slices.SortFunc(events, func(a, b store.InboxEntry) int { return cmp.Compare(record.SeqOf(&a), record.SeqOf(&b)) })
 	for _, e := range events {
 		c.Take(&e)

@@ -17,9 +17,9 @@ type omission struct {
 	eventSeq int64 // the sequence number of the turn's event
 }
 
-// omitEffects lets a cancelled run end although the database refuses its SQL. It records in the run's header that the
-// SQL is to be left out, and returns a conflict, so that the turn is repeated. If that cannot be recorded, it returns
-// refusal.
+// omitEffects lets a cancelled run end although the database refuses its SQL. It commits a header that tells the next
+// turn to leave the SQL out, and returns a conflict, so that the turn is repeated. If that header cannot be built, or
+// is refused too, it returns the original error, refusal.
 func (ex *executor) omitEffects(refusal error) error {
 	x := ex.handlers.Stored.Clone()
 	h, begun, err := runlog.HeaderOf(x)
@@ -30,8 +30,9 @@ func (ex *executor) omitEffects(refusal error) error {
 	invalidateCopyInMemory(&h)
 	s := effects.New(ex.ctx, ex.store.Sync(), x)
 	s.Check(record.SetRunHeader(x, h))
-	record.PrepareUnrelatedCommit(x)
-	// The same SQL may have put an earlier event into backoff, and that event would block the ends of children.
+	record.PrepareUnrelatedCommit(x) // The run does not move, so its stored position must stay valid.
+	// The same SQL may have put an earlier event into backoff. End that backoff, because the ends of the run's children
+	// would otherwise wait behind that event.
 	s.WakeAfterCancel(ex.omittable.eventSeq)
 	if s.Err != nil {
 		return refusal

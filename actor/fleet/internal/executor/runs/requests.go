@@ -23,8 +23,8 @@ func (t *runTurn) Show(value json.RawMessage) (err error) {
 	return err
 }
 
-// Ask implements [turn.Steps]. It collects the effects in a separate step, so that none of them reach the commit if one
-// fails.
+// Ask implements [turn.Steps]. It collects the effects in a separate effects.Step, so that none of them reach the
+// commit if one fails.
 func (t *runTurn) Ask(key string, add func(*effects.Step)) error {
 	s := t.pending.Aside(key)
 	if err := s.Checked(add); err != nil {
@@ -37,7 +37,7 @@ func (t *runTurn) Ask(key string, add func(*effects.Step)) error {
 // mergeCommit adds the effects in aside, the commit of a step from [effects.Step.Aside], to c. It leaves c's execution
 // as it is.
 func mergeCommit(c, aside *store.Commit) {
-	aside.Execution = c.Execution
+	aside.Execution = c.Execution // Join replaces c's execution with that of its argument.
 	c.Join(aside)
 }
 
@@ -50,7 +50,8 @@ func (t *runTurn) packOrFailTurn(input json.RawMessage) store.Object {
 	return data
 }
 
-// Spawn implements [turn.Children]. It adds the child's start to the next commit, and returns the child's id.
+// Spawn implements [turn.Children]. It adds the child's start to the next commit, and returns the child's id, which is
+// derived from key if the address has none.
 func (t *runTurn) Spawn(key string, to effects.Address, input json.RawMessage) (id string, err error) {
 	// Derive the ids from key, and not from the turn's event. If that event is handled again after a Save, it may spawn
 	// other children.
@@ -71,7 +72,9 @@ func (t *runTurn) CancelChild(id string) {
 	}
 }
 
-// Call implements [turn.Calls]. It adds the call to the next commit, and returns the id of its event.
+// Call implements [turn.Calls]. It adds the call to the next commit, and returns the id of its event. That id is
+// derived from key, for the same reason as in Spawn. If mayAsk is true, the event is marked as a question, so that a
+// workflow that has not declared it does not mistake it for a message.
 func (t *runTurn) Call(key string, to effects.Address, input json.RawMessage, mayAsk bool) string {
 	restoreIDs := t.pending.Keyed(key)
 	defer restoreIDs()
@@ -94,7 +97,8 @@ func (t *runTurn) LookUp(entries []*runlog.Entry, audit bool) ([]replies.Result,
 	return results, fault.Unreachable(err)
 }
 
-// Answer implements [turn.Questions]. A question that was sent without a call has nobody to reply to.
+// Answer implements [turn.Questions]. It adds the reply to the next commit. If the question was not sent as a call,
+// nobody waits for a reply, and Answer does nothing.
 func (t *runTurn) Answer(e turn.Event, value json.RawMessage) error {
 	if !record.IsCall(&e.Event) {
 		return nil
@@ -106,8 +110,8 @@ func (t *runTurn) Answer(e turn.Event, value json.RawMessage) error {
 	return err
 }
 
-// Reject implements [turn.Questions]. The rejection of the turn's own event is kept in finalReplies, and any other goes
-// into the next commit.
+// Reject implements [turn.Questions]. It turns the error why into a reply to the question e. If why is not a rejection,
+// or no caller waits for a reply, it returns an error that parks the question instead.
 func (t *runTurn) Reject(e turn.Event, why error) error {
 	rejection := t.executor.process.Rejected(why)
 	isRejection := rejection != nil
@@ -115,6 +119,8 @@ func (t *runTurn) Reject(e turn.Event, why error) error {
 		return refusedQuestionError(why)
 	}
 	r, err := replies.Rejection(&e.Event, rejection.Storable(), why)
+	// The turn's own event stays in the inbox after a Save, so a later attempt might answer it differently. Its
+	// rejection therefore waits until it is final: see Save and performTurn.
 	if isOwnEvent := e.Seq == t.call.Event.Seq; isOwnEvent {
 		t.finalReplies = append(t.finalReplies, r)
 	} else {
@@ -128,20 +134,22 @@ func refusedQuestionError(why error) error {
 	return fault.Permanent(fmt.Errorf("%w: %s", record.ErrRefused, fault.Text(why)))
 }
 
-// rejectWithoutTurn rejects a question that arrives before the run has started or after it has ended. If no caller
-// waits for a reply, it parks the question instead.
+// rejectWithoutTurn returns the error for a question that arrives before the run has started or after it has ended. If
+// e is a call, the error is a rejection, which package handlers turns into the reply. Otherwise the error parks e.
 func (ex *executor) rejectWithoutTurn(e *store.InboxEntry, code, message string) error {
 	if !record.IsCall(&e.Event) {
 		return refusedQuestionError(errors.New(message))
 	}
+	// Passing says that only the time was wrong, so that the caller may repeat the call with the same key.
 	return replies.Passing(ex.process.Reject(code, message))
 }
 
-// Continue implements [turn.Journal]. It clears what the run has accumulated, and then prepares the commit with the new
-// journal.
+// Continue implements [turn.Journal]. It prepares the turn's last commit, in which entries replace the whole journal.
+// It first drops the ended children and ends the trace, which would grow without limit in a run that continues forever.
 func (t *runTurn) Continue(h runlog.Header, entries []*runlog.Entry) error {
 	t.pending.ForgetEndedChildren()
-	record.EndTrace(t.pending.Commit.Execution) // The trace of a run that continues forever would grow without limit.
+	record.EndTrace(t.pending.Commit.Execution)
+	// Some entries of the old journal may be buffered in the execution, where they would hide the new journal's rows.
 	t.pending.Check(record.SetRunBuffer(t.pending.Commit.Execution, nil))
 	return t.Suspend(h, entries)
 }

@@ -12,7 +12,8 @@ import (
 // which causes a conflict, or the database refuses the commit. So that those steps do not run again, this file stores
 // only their outcomes, on top of the run as it is stored now.
 
-// keepOnlyOutcomes returns the entries of steps and compensations that have succeeded or failed. It overwrites entries.
+// keepOnlyOutcomes returns the entries of steps and compensations that have succeeded or failed, without those that
+// failed because the workflow's function cancelled them. It overwrites its argument.
 func keepOnlyOutcomes(entries []*runlog.Entry) []*runlog.Entry {
 	return slices.DeleteFunc(entries, func(e *runlog.Entry) bool {
 		runsCode := e.Kind == runlog.Step || e.Kind == runlog.Undo
@@ -22,22 +23,26 @@ func keepOnlyOutcomes(entries []*runlog.Entry) []*runlog.Entry {
 	})
 }
 
-// Rescue implements [turn.Journal]. The steps that are still running may finish if the run is suspended, or if it is
-// running and the commit was refused. After a conflict, a running run has been resumed or has moved on without this
-// turn.
+// Rescue implements [turn.Journal]. It stores the outcomes of steps after Save has failed with the error why.
+//
+// mayFinish is true if the steps that are still running may finish. They may if the run is suspended, or if it is
+// running and the commit was refused. They may not if it is running after a conflict, because it has then been resumed
+// or has moved on without this turn.
 func (t *runTurn) Rescue(why error, changed []*runlog.Entry) (mayFinish bool) {
 	t.stopTimeout() // The store has a time limit of its own for these requests.
 	defer t.restartTimeout()
 	isConflict := errors.Is(why, store.ErrConflict)
-	// Set this before the run is read. Otherwise CancelIfEnded could miss a Resume that comes just after the read.
+	// Set this before rescueOutcomes loads the run. Otherwise CancelIfEnded could miss that an operator resumes the run
+	// just after that load.
 	t.maybeSuspended.Store(isConflict)
 	status := t.executor.rescueOutcomes(changed...)
 	isRunningAfterRefusal := status == store.StatusRunning && !isConflict
 	return status == store.StatusSuspended || isRunningAfterRefusal
 }
 
-// rescueOutcomes stores the outcomes of steps from the failed commit and from changed, and returns the run's status. It
-// returns "" if they could not be stored, and the steps then run again.
+// rescueOutcomes loads the run again, and adds the outcomes of steps from the failed commit and from changed to it. It
+// returns the run's status. It returns "" if the run has finished, if another process may own it, or if a request has
+// failed. The outcomes may then be lost, so that their steps run again if the run continues.
 func (ex *executor) rescueOutcomes(changed ...*runlog.Entry) store.Status {
 	outcomes := keepOnlyOutcomes(append(ex.unsavedEntries, changed...))
 	ex.unsavedEntries = nil

@@ -20,6 +20,7 @@ func IfReplicated(ctx context.Context, p *process.Process, x *store.Execution) (
 	if !nature.MayHaveStandby(s.Traits()) {
 		return x, nil
 	}
+	// The primary may show a commit that the standby does not have yet. With this mark, the load waits for the standby.
 	replicated, err := s.Load(enginectx.Replicated.Mark(ctx), x.ID)
 	hasChanged := err == nil && replicated.Version != x.Version
 	if hasChanged || errors.Is(err, store.ErrNotFound) {
@@ -28,9 +29,12 @@ func IfReplicated(ctx context.Context, p *process.Process, x *store.Execution) (
 	return replicated, err
 }
 
-// UnlessResuming checks whether a failed or parked run x is about to continue, in which case its failure must not be
-// reported as its result. It returns nil if an event that resumes the run is waiting, and otherwise the run's latest
-// state.
+// UnlessResuming returns the latest state of the run x, or nil if x is about to continue, in which case its failure
+// must not be reported as its result.
+//
+// A parked run is about to continue if the event that parked it has been replayed, or if an urgent request to cancel is
+// waiting. A failed run is about to continue if it can be retried, and a request to retry is waiting. Any run that is
+// neither parked nor retryable is returned as it is.
 func UnlessResuming(ctx context.Context, p *process.Process, x *store.Execution) (*store.Execution, error) {
 	resumes := lifecycle.IsRetryRequest
 	if record.PhaseOf(x) == record.Halted {
@@ -45,7 +49,7 @@ func UnlessResuming(ctx context.Context, p *process.Process, x *store.Execution)
 	if resumingEvent != nil || err != nil {
 		return nil, err
 	}
-	return p.LoadOf(ctx, x.DefinitionID, x.ID) // Such an event may have been handled since x was read.
+	return p.LoadOf(ctx, x.DefinitionID, x.ID) // An event may have resumed the run since x was read.
 }
 
 // canBeRetried reports whether the failed run x has a step from which a retry could continue.

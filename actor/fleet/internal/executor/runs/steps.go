@@ -44,16 +44,17 @@ func hasEffects(s *effects.Step) bool {
 	return s.HasSQL || len(s.Commit.Sends) > 0 || len(s.Commit.Labels) > 0
 }
 
-// MayAttach implements [turn.Steps]. One commit can hold the session SQL of only one step.
+// MayAttach implements [turn.Steps]. It is false only if both the next commit and the step's commit, asked, have
+// statements that must not share a transaction with those of another step.
 func (t *runTurn) MayAttach(asked *store.Commit) bool {
 	return !t.hasSessionSQL(&t.pending.Commit) || !t.hasSessionSQL(asked)
 }
 
 func (t *runTurn) HasSQLOfStep() bool { return t.hasSQLOfStep }
 
-// hasSessionSQL reports whether c has statements that must not share a transaction with those of another step. That is
-// so on PostgreSQL, where they would share settings and temporary tables, and if the workflow asks for a transaction of
-// its own.
+// hasSessionSQL reports whether c has statements that must not share a transaction with those of another step. On
+// PostgreSQL they must not, because the steps would share settings and temporary tables. On any database they must not
+// if the workflow asks for a transaction of its own.
 func (t *runTurn) hasSessionSQL(c *store.Commit) bool {
 	s := hidden.Of(t.executor.store.Sync())
 	if s.HasSessionSQL(c) {
@@ -83,7 +84,7 @@ func (ex *executor) outcomesCommit(x *store.Execution, outcomes ...*runlog.Entry
 	}
 	// The stored header already counts these entries, because each step's start was committed before the step ran.
 	h, _, err := runlog.HeaderOf(x)
-	invalidateCopyInMemory(&h)
+	invalidateCopyInMemory(&h) // The journal changes without the workflow's function.
 	return c, cmp.Or(err, runlog.Write(ex.store.Sync(), c, h, outcomes, noRequiredEvent))
 }
 
@@ -91,9 +92,9 @@ func (ex *executor) outcomesCommit(x *store.Execution, outcomes ...*runlog.Entry
 // copy of the run that package flow has kept in memory. Such a copy is valid only while the header has its stamp.
 func invalidateCopyInMemory(h *runlog.Header) { h.Stamp = "" }
 
-// recoverFromFailure is called when a turn has failed or its commit was refused. It stores the outcomes of the turn's
-// steps separately, so that they do not run again, and returns the error for the turn's event. That is refusal, unless
-// one of the cases below applies.
+// recoverFromFailure is called when a turn has failed, or its last commit was refused, with turnErr. It stores the
+// outcomes of the turn's steps separately, so that those steps do not run again. It returns the error for the turn's
+// event, which is turnErr unless one of the cases below applies.
 func (ex *executor) recoverFromFailure(turnErr error) error {
 	outcomes := keepOnlyOutcomes(ex.unsavedEntries)
 	ex.unsavedEntries = nil
@@ -105,8 +106,8 @@ func (ex *executor) recoverFromFailure(turnErr error) error {
 	// A step's effects were refused, and the run is to be parked for that.
 	case ex.parkReason != nil:
 		return refusedCommit{ex.parkReason}
-	// A step's effects may have caused the refusal, and they are now stored or recorded as failed. A conflict repeats
-	// the turn without counting a failed attempt.
+	// A step's effects may have caused turnErr, and they are now stored or recorded as failed, so the turn may succeed
+	// if it is repeated. Returning a conflict repeats it without counting a failed attempt.
 	case ex.committedEffectsAlone && err == nil:
 		return fault.Unreachable(store.ErrConflict)
 	// The run is cancelled, and can end without the refused SQL.
@@ -116,10 +117,11 @@ func (ex *executor) recoverFromFailure(turnErr error) error {
 	return turnErr
 }
 
-// storeOutcomes adds the outcomes of steps to the run x. The steps without effects share one commit. Each step with
-// effects gets its own, and is stored as failed if the database refuses that commit.
+// storeOutcomes adds the outcomes of steps to the run x. The steps without effects share one commit, and are skipped if
+// it is refused. Each step with effects gets a commit of its own, and is stored as failed if the database refuses that
+// commit. Any other error, or a refusal to store that failure, ends storeOutcomes and is returned.
 //
-// The error is either a further refusal, or one that [fault.IsUnreachable] matches.
+// It also sets ex.committedEffectsAlone and ex.parkReason, from which recoverFromFailure decides how to continue.
 func (ex *executor) storeOutcomes(x *store.Execution, outcomes []*runlog.Entry) error {
 	var withoutEffects, withEffects []*runlog.Entry
 	for _, e := range outcomes {
@@ -166,7 +168,8 @@ func (ex *executor) commitOutcomes(x *store.Execution, outcomes ...*runlog.Entry
 	if err != nil {
 		return x, fault.Unreachable(err)
 	}
-	// If somebody else has changed the run, keep the outdated version, so that the task notices the change.
+	// Update the task's copy of the run only if x was that copy's version. Otherwise somebody else has changed the run,
+	// and the copy must stay outdated, so that the task notices the change.
 	if x.Version == ex.handlers.Stored.Version {
 		ex.handlers.Stored = committed.Execution()
 	}

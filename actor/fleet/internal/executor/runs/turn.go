@@ -37,8 +37,8 @@ type runTurn struct {
 	hadTimer      bool          // the stored header had a timer when the turn began
 	timerDue      int64         // when the run's timer is due, if the timer is surely still set; otherwise 0
 	parent        record.Parent // the run's parent, which may cancel it
-	// finalReplies are replies to the turn's own event. They wait for the commit that makes the answer final, because
-	// another attempt might answer differently.
+	// finalReplies are rejections of the turn's own event. They wait for the commit that makes the answer final,
+	// because another attempt might answer differently.
 	finalReplies []store.Reply
 
 	// hasSQLOfStep is true if the next commit has statements that must not share it with those of another step.
@@ -72,7 +72,8 @@ func (t *runTurn) Read(n int) ([]*runlog.Entry, error) {
 }
 
 // Save implements [turn.Journal]. It commits what the turn has collected so far, waits for that commit, and begins an
-// empty one.
+// empty one. A refusal is returned as it is. Any other error of the commit makes the event wait, and does not count as
+// a failed attempt.
 func (t *runTurn) Save(h runlog.Header, changed []*runlog.Entry) error {
 	s, ex := t.pending, t.executor
 	// A run's first commit has no version to compare, so it depends on the event still being in the inbox.
@@ -84,7 +85,8 @@ func (t *runTurn) Save(h runlog.Header, changed []*runlog.Entry) error {
 	if s.Err != nil {
 		return s.Err
 	}
-	// Once the header records the turn's question, no other attempt will answer it, so its reply is final.
+	// If the turn's event is a question and the header records it as taken, no later attempt will answer it again. Its
+	// rejection is then final, and can be stored.
 	question := &t.call.Event.Event
 	if h.Holding == question.ID {
 		for _, r := range t.finalReplies {
@@ -92,14 +94,15 @@ func (t *runTurn) Save(h runlog.Header, changed []*runlog.Entry) error {
 		}
 		t.finalReplies = nil
 	}
+	// Add the rows of the children that have changed. Package handlers does that only for the turn's last commit.
 	s.Family.Apply(s.Changed)
 	ex.handlers.SaveFamily(&s.Commit)
 	t.stopTimeout() // The store has a time limit of its own for the commit.
 	committed, err := ex.task.Commit(&s.Commit)
 	t.restartTimeout()
 	if err != nil {
-		// Forget the changes to children. They must not get into a later commit that only parks the run or stores
-		// outcomes.
+		// Forget the changes to children. Otherwise they would get into a later commit that only parks the run or
+		// stores the outcomes of steps.
 		*s.Family = effects.NewFamily(ex.ctx, ex.store.Sync(), ex.handlers.Stored)
 		if attempt.Refused(err) {
 			return err
@@ -110,8 +113,9 @@ func (t *runTurn) Save(h runlog.Header, changed []*runlog.Entry) error {
 	return nil
 }
 
-// afterSave follows a successful Save of h and changed. It tells the scheduler and the callers about the commit, and
-// begins an empty commit on stored, the run as it is now in the database.
+// afterSave brings the turn up to date after Save has committed the header h and the entries in changed. It tells the
+// scheduler which events are gone, and delivers the replies to the callers in this process. It then begins an empty
+// commit based on stored, which is the run as it is now in the database.
 func (t *runTurn) afterSave(stored *store.Execution, h runlog.Header, changed []*runlog.Entry) {
 	s, ex := t.pending, t.executor
 	if len(s.Commit.Takes) > 0 {
@@ -120,6 +124,7 @@ func (t *runTurn) afterSave(stored *store.Execution, h runlog.Header, changed []
 	if len(s.Commit.Replies) > 0 {
 		ex.process.Replies.Deliver(s.Commit.Replies)
 	}
+	// The commit is stored, so drop what was kept to recover from its failure.
 	for _, e := range changed {
 		delete(ex.stepEffects, e)
 	}
@@ -131,7 +136,7 @@ func (t *runTurn) afterSave(stored *store.Execution, h runlog.Header, changed []
 	t.hasSQLOfStep = false
 
 	x := s.Commit.Execution
-	*x = *stored.Clone() // Overwrite it in place, because the batch has the same pointer.
+	*x = *stored.Clone() // Overwrite it in place, because package handlers holds the same pointer.
 	s.Commit = store.Commit{Execution: x}
 	s.Changed = nil
 	*s.Family = effects.NewFamily(ex.ctx, ex.store.Sync(), stored)
@@ -141,6 +146,7 @@ func (t *runTurn) afterSave(stored *store.Execution, h runlog.Header, changed []
 // h.Wake.
 func (t *runTurn) Suspend(h runlog.Header, changed []*runlog.Entry) error {
 	s := t.pending
+	// executor.Handle passes this on to the scheduler.
 	t.executor.cleanupPending = isClosing(h) && !s.Commit.Execution.Status.Finished()
 	needsTimer := h.Wake != 0
 	isTimerUpToDate := h.Wake == t.timerDue
@@ -167,8 +173,9 @@ func (t *runTurn) writeJournal(h runlog.Header, changed []*runlog.Entry, require
 	return fault.Permanent(runlog.Write(ex.store.Sync(), &t.pending.Commit, h, changed, requiredEvent))
 }
 
-// alreadyInJournal returns those of changed that the stored header counts, which leaves out steps that began without a
-// commit. Only they can be stored separately after a failed commit. changed must be in the journal's order.
+// alreadyInJournal returns the entries in changed that the stored journal already has a place for. Only those can be
+// stored separately after a failed commit. That leaves out steps that began without a commit. changed must be in the
+// journal's order.
 func (t *runTurn) alreadyInJournal(changed []*runlog.Entry) []*runlog.Entry {
 	comparePlace := func(e *runlog.Entry, place int) int { return e.Place - place }
 	firstNew, _ := slices.BinarySearchFunc(changed, t.storedEntries, comparePlace)
@@ -178,13 +185,15 @@ func (t *runTurn) alreadyInJournal(changed []*runlog.Entry) []*runlog.Entry {
 // failureMember is the JSON member in which the result of a failed child holds its error for the parent.
 const failureMember = "$error"
 
-// Finish implements [turn.Journal]. It prepares the commit that ends the run as done, cancelled or failed.
+// Finish implements [turn.Journal]. It prepares the commit that ends the run as done, cancelled or failed. For a child,
+// that commit also carries the result or the failure for the parent.
 func (t *runTurn) Finish(h runlog.Header, changed []*runlog.Entry, result json.RawMessage) (err error) {
 	s, x := t.pending, t.pending.Commit.Execution
 	hasSucceeded := h.Failure == nil
 	isChild := x.ParentID != ""
 	switch {
 	case hasSucceeded:
+		// The result replaces the state from Show in x.Context, so that state is first copied to the history.
 		s.Check(fault.Permanent(record.KeepShown(x)))
 		x.Context, err = record.Pack(result)
 		if isChild {
@@ -224,10 +233,12 @@ func (t *runTurn) joinWaitingStarts(h *runlog.Header) error {
 	return nil
 }
 
-// EndedChildren implements [turn.Children].
+// EndedChildren implements [turn.Children]. It returns the end that the turn's event reports, if any. If the journal
+// still waits for more children than are running, it also reports all finished children with an error.
 func (t *runTurn) EndedChildren(runningInJournal int) (ends []turn.ChildEnd, err error) {
 	s := t.pending
-	if isChildEnd := len(s.Changed) > 0; isChildEnd { // The turn's event has marked a running child as finished.
+	// If the turn's event is the end of a running child, package handlers has put that child's row into s.Changed.
+	if isChildEnd := len(s.Changed) > 0; isChildEnd {
 		if ends, err = t.takeChildEnd(&s.Event); err != nil {
 			return nil, err
 		}
@@ -236,8 +247,7 @@ func (t *runTurn) EndedChildren(runningInJournal int) (ends []turn.ChildEnd, err
 	if stillAwaited <= s.Running() {
 		return ends, nil
 	}
-	// The journal waits for more children than are running, so the event with a child's end must have been discarded.
-	// Report every finished child with an error, so that the run does not wait forever.
+	// The event with a child's end must have been discarded. Without an error in its place, the run would wait forever.
 	rows, err := s.Family.All(s.Changed)
 	return appendDiscardedEnds(ends, rows), err
 }

@@ -17,12 +17,14 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// ApplyVerdict carries out the verdicts that only runs get, and adds what runs need to some of the others. Unless a
-// case returns, package handlers then carries out the verdict as usual.
+// ApplyVerdict carries out the verdict v on the event e. It implements [handlers.Variant]. The branches that return
+// deal with e completely, in a way that only runs need. Every other path ends in package handlers, which carries out
+// the verdict as for any execution.
 func (ex *executor) ApplyVerdict(v lifecycle.Verdict, e *store.InboxEntry) error {
 	if v == lifecycle.Handle && ex.def.IsForNextRun(ex.handlers.PendingCommit().Execution, e) {
 		return ex.postponeForNextRun(e)
 	}
+	// With these verdicts, e may be a start for a run that already exists.
 	if v == lifecycle.Handle || v == lifecycle.Join || v == lifecycle.Ignore {
 		ex.warnOfIgnoredInput(e)
 	}
@@ -48,7 +50,7 @@ func (ex *executor) ApplyVerdict(v lifecycle.Verdict, e *store.InboxEntry) error
 		if ex.causeOf(e) == turn.Asked {
 			return ex.rejectWithoutTurn(e, replies.TooEarly, "the run has not started")
 		}
-		ex.sawEarlyMessage.Store(true)
+		ex.sawEarlyMessage.Store(true) // From now on, new runs look for parked messages in their first turn.
 		return fault.Permanent(errNotBegun)
 	case lifecycle.Cancel, lifecycle.Ignore:
 		if lifecycle.CancelsRetries(ex.handlers.Stored, e) {
@@ -60,8 +62,9 @@ func (ex *executor) ApplyVerdict(v lifecycle.Verdict, e *store.InboxEntry) error
 	return ex.handlers.ApplyVerdict(v, e)
 }
 
-// sendResume passes the news in a wake event on to the run, by sending it an event that gives it a turn. It does not
-// use a commit for that: the previous owner may still be finishing a turn, whose own commit would then conflict.
+// sendResume gives the run a turn for a wake event, by sending it a resume event with the same data. It sends that
+// event outside any commit of the run. Such a commit would change the run's version, and so fail the commit of a turn
+// that the previous owner may still be finishing.
 func (ex *executor) sendResume(wake *store.InboxEntry) error {
 	var dueAtOnce time.Time
 	const noOnceKey = ""
@@ -77,9 +80,11 @@ func (ex *executor) verdictOn(x *store.Execution, e *store.InboxEntry) lifecycle
 	return ex.def.Decide(x, isFirstEvent, noStoppedTimers, e)
 }
 
-// retryRun handles a request to retry a failed run: it reopens the run and gives it a turn. A run that is already
-// running gets a turn too, because this request's earlier turn may have been cut short after it reopened the run. Any
-// other run ignores the request, so a request may be repeated.
+// retryRun handles e, a request to retry a failed run. It reopens the run and gives it a turn, or parks e if the run
+// has no step to retry from.
+//
+// An earlier turn for e may have reopened the run and then been cut short or parked. So a run also gets a turn if it is
+// running, or was parked by e. Any other run ignores the request, so a request may be repeated.
 func (ex *executor) retryRun(e *store.InboxEntry) error {
 	s := ex.handlers.NewStep(e)
 	x := s.Commit.Execution
@@ -91,7 +96,7 @@ func (ex *executor) retryRun(e *store.InboxEntry) error {
 		if h.RetryFrom == "" {
 			return fault.Permanent(fmt.Errorf("%w: the run has no step to retry from", record.ErrRefused))
 		}
-		s.TakeBackFailure(x)
+		s.TakeBackFailure(x) // Remove the replies that report the failure, so that a repeated call waits again.
 		record.Reopen(x)
 	} else {
 		canContinue := begun && (x.Status == store.StatusRunning || record.IsHaltedBy(x, e))
@@ -118,8 +123,9 @@ func (ex *executor) discardOvertakenRetries(cancelRequest *store.InboxEntry) err
 	return fault.Unreachable(err)
 }
 
-// StartCall begins a turn. It implements [handlers.Variant]. A run stores the context values, the priority and the
-// tracing span of its first turn, and all later turns use those instead of their own event's.
+// StartCall begins the call for a turn. It implements [handlers.Variant]. A run stores the context values and the
+// priority of its first event, and the tracing span of its first traced turn. All later turns use those instead of
+// their own event's.
 func (ex *executor) StartCall(name string, h *handlers.Handler, s *effects.Step, e *store.InboxEntry) *invoke.Call {
 	x := s.Commit.Execution
 	begun := record.IsRun(x)
@@ -137,7 +143,7 @@ func (ex *executor) StartCall(name string, h *handlers.Handler, s *effects.Step,
 	isFirstSpan := turnHasSpan && !runHasSpan
 	if !begun || isFirstSpan {
 		carried.Span = span
-		carried.Keep(x)
+		carried.Keep(x) // The turn's next commit stores it for later turns.
 	}
 	return c
 }
@@ -145,14 +151,16 @@ func (ex *executor) StartCall(name string, h *handlers.Handler, s *effects.Step,
 // maxCallers limits how many calls may wait for the result of one run.
 const maxCallers = 1000
 
-// Invoke gives the run a turn for the call's event, unless the event can be dealt with without one. It implements
-// [handlers.Variant].
+// Invoke gives the run a turn for the call's event. It implements [handlers.Variant]. There is no turn if the event is
+// a request to cancel that the function need not see, arrives before the run's start, or is a question that must be
+// delegated or held. Nor is there one for a start that [executor.recordStart] rejects.
 func (ex *executor) Invoke(c *invoke.Call, _ *handlers.Handler, s *effects.Step) error {
 	x, cause := s.Commit.Execution, ex.causeOf(c.Event)
 	header, begun, err := runlog.HeaderOf(x)
 	if err != nil {
 		return fault.Permanent(err)
 	}
+	// Find this out before prepareCleanup ends the suspension.
 	wasParkedByOther := record.PhaseOf(x) == record.Halted && !record.IsHaltedBy(x, c.Event)
 	switch {
 	case cause == turn.Cancelled:
@@ -200,6 +208,7 @@ func (ex *executor) Invoke(c *invoke.Call, _ *handlers.Handler, s *effects.Step)
 // stores its callers, and rejects the call if there are too many.
 func (ex *executor) recordStart(s *effects.Step, begun bool) error {
 	x := s.Commit.Execution
+	// Track whether the run exists only for one call from another run. Only then may withdrawing that call cancel it.
 	record.NoteStart(x, &s.Event, begun)
 	if !record.IsCall(&s.Event) {
 		return nil
@@ -225,8 +234,8 @@ func (ex *executor) newTurn(c *invoke.Call, s *effects.Step, e turn.Event, begun
 		interrupted:   make(chan struct{}),
 	}
 	t.parent, _ = record.ParentOf(x)
-	// The run's timer is certainly still set only if the event is one that the function waits for, and was not
-	// replayed. After any other event, Suspend sets the timer again.
+	// timerDue lets Suspend skip setting a timer that is still set. That is certain only after an event that the
+	// function can wait for and that was not replayed. Other events may mean that the timer has fired or was discarded.
 	if isAwaitedCause(e.Cause) && !e.Replayed {
 		t.timerDue = e.Header.Wake
 	}
@@ -237,39 +246,42 @@ func (ex *executor) newTurn(c *invoke.Call, s *effects.Step, e turn.Event, begun
 // begun is true if the run has already had a turn.
 func (ex *executor) performTurn(c *invoke.Call, s *effects.Step, e turn.Event, begun bool) error {
 	t := ex.newTurn(c, s, e, begun)
-	c.InRun = true
+	c.InRun = true // A turn cannot use checkpoints.
+	// Let CancelIfEnded find the turn while it runs.
 	ex.currentTurn.Store(t)
 	defer ex.currentTurn.Store(nil)
 
 	err := ex.takeTurn(c.HandlerContext(), t.asTurn(), e)
 	switch {
 	case errors.Is(err, record.ErrOtherCode), errors.Is(err, record.ErrOtherVersion):
-		return fault.Mismatch(err)
-	case e.Cause == turn.Asked:
+		return fault.Mismatch(err) // Leave the event to a program whose code fits the run.
+	case e.Cause == turn.Asked: // The last commit removes the question, which makes a rejection final.
 		s.Commit.Replies = append(s.Commit.Replies, t.finalReplies...)
 	case e.Cause == turn.Started: // A start that is a call is answered when the run ends.
 	case err == nil && record.IsCall(&s.Event): // A message was sent as a call.
 		s.Commit.Replies = append(s.Commit.Replies, replies.CallHandled.To(&s.Event))
 	}
 	if err == nil {
-		ex.otherTakenSeqs = s.Commit.Takes
+		ex.otherTakenSeqs = s.Commit.Takes // Commit reports them to the scheduler once they are removed.
 	}
 	return err
 }
 
-// prepareCleanup handles a request to cancel up to the point where the run's function would see it. It reports whether
-// the run needs a turn for that.
+// prepareCleanup handles a request to cancel up to the point where the run's function would see it. takesTurn is true
+// if the function must now get a turn to clean up. In that case prepareCleanup also ends any suspension of the run.
 func (ex *executor) prepareCleanup(s *effects.Step, h runlog.Header, request *store.InboxEntry) (takesTurn bool, _ error) {
 	x := s.Commit.Execution
 	isFailing := h.Failure != nil
-	if ex.def.Reuse && isFailing { // The header of a failing run does not record the request.
+	// The header of a failing run does not record the request, so a separate mark does. The mark frees the run's
+	// subject, so that new work can be enqueued for it.
+	if ex.def.Reuse && isFailing {
 		record.MarkCancelledLate(x)
 	}
 	switch lifecycle.DecideRunCleanup(x, h, request, s.Running()) {
-	case lifecycle.EndAtOnce:
+	case lifecycle.EndAtOnce: // The run has not begun, so there is nothing to undo.
 		s.End(store.StatusCancelled, record.Cancelled, "")
 		return false, nil
-	case lifecycle.KeepCompensating:
+	case lifecycle.KeepCompensating: // The run is already in its cleanup, and stays parked or suspended.
 		return false, nil
 	case lifecycle.ReplayEndsFirst:
 		if err := ex.replayParkedResults(); err != nil {

@@ -44,7 +44,7 @@ type listener struct {
 func (t *runTurn) Arrived() (<-chan struct{}, time.Time) { return t.bell, t.nextPoll }
 
 // Later implements [turn.Inbox]. It reads groups of waiting events until one has an event for the run's function, or
-// none is left. all is true if no further such event was stored before the call.
+// none is left. isComplete is true if a query of the database has shown that no further event is waiting.
 func (t *runTurn) Later(look turn.Look) (events []turn.Event, isComplete bool, err error) {
 	t.stopTimeout() // The store has a time limit of its own for the reads.
 	defer t.restartTimeout()
@@ -65,8 +65,9 @@ func (t *runTurn) Later(look turn.Look) (events []turn.Event, isComplete bool, e
 	return events, isComplete, nil
 }
 
-// handleFailedRead returns the error with which Later fails after the read error err. Only a search must succeed. Any
-// other read is optional, so it is logged and scheduled again, and the run's steps continue.
+// handleFailedRead decides what Later returns after a read has failed with err. Only a search must succeed, so only
+// then is the result an error. Any other read is optional: the failure is logged, another read is scheduled, and the
+// result is nil, so that the run's steps continue.
 func (t *runTurn) handleFailedRead(look turn.Look, err error) error {
 	if look == turn.Search {
 		return fault.Unreachable(err)
@@ -76,8 +77,11 @@ func (t *runTurn) handleFailedRead(look turn.Look, err error) error {
 	return nil
 }
 
-// findLater returns the sequence numbers of the run's due events: those that the scheduler knows, and those from the
-// database if look or the poll interval calls for a read. all is true if that read has shown that there are no others.
+// findLater returns the sequence numbers of the run's due events, possibly with duplicates: those that the scheduler
+// knows, and those from the database if look or the poll interval calls for a query. isComplete is true if that query
+// has shown that there are no others.
+//
+// It also sets up what Arrived returns: it asks the scheduler to ring t.bell for the next event, and sets t.nextPoll.
 func (t *runTurn) findLater(look turn.Look) (seqs []int64, isComplete bool, err error) {
 	if isFirstLook := t.bell == nil; isFirstLook {
 		t.bell = make(chan struct{}, 1)
@@ -101,8 +105,9 @@ func (t *runTurn) findLater(look turn.Look) (seqs []int64, isComplete bool, err 
 
 func (l *listener) isPollDue() bool { return time.Since(l.lastPoll) >= pollInterval }
 
-// readUnseen reads up to eventsPerRead of the events in seqs that the turn has not read yet, and marks them as seen. It
-// reports whether more are left, and overwrites seqs. parked selects parked events.
+// readUnseen reads up to eventsPerRead of the events in seqs, and marks them as seen. It skips the turn's own event and
+// those seen before, and reports whether more are left. wantParked says whether the events are parked ones. readUnseen
+// overwrites seqs.
 func (t *runTurn) readUnseen(seqs []int64, wantParked bool) (rows []store.InboxEntry, more bool, err error) {
 	seqs = slices.DeleteFunc(seqs, func(seq int64) bool { return t.seen[seq] || seq == t.call.Event.Seq })
 	if len(seqs) == 0 {
@@ -141,8 +146,10 @@ func (t *runTurn) eventsForFunction(rows []store.InboxEntry) (events []turn.Even
 		if !isAwaited || isForOthers {
 			continue
 		}
+		// The verdict is Early for a new run until its first commit. Its first turn is running, so it can take the
+		// event.
 		switch ex.verdictOn(x, e) {
-		case lifecycle.Handle, lifecycle.Collect, lifecycle.Early: // Early lasts only until the turn's first commit.
+		case lifecycle.Handle, lifecycle.Collect, lifecycle.Early:
 			events = append(events, turn.Event{Cause: cause, InboxEntry: e})
 		}
 	}
@@ -160,12 +167,14 @@ func (t *runTurn) Take(e turn.Event) {
 	c := &t.pending.Commit
 	c.Take(e.InboxEntry)
 	if record.IsCall(&e.Event) && e.Cause != turn.Asked {
+		// From now on, an execution that this process cancels may have callers that wait for a reply.
 		t.executor.process.MayHaveCallers.Store(true)
 		replies.Add(c, &e.Event, replies.CallHandled.To(&e.Event))
 	}
 }
 
-// EndedChild implements [turn.Children]. It returns nothing if the child's end is already known.
+// EndedChild implements [turn.Children]. It marks the child whose end e reports as finished in the next commit, and
+// returns that end. It returns nothing if the next commit already changes the child, or if the child is not running.
 func (t *runTurn) EndedChild(e turn.Event) ([]turn.ChildEnd, error) {
 	s := t.pending
 	id := record.EndedChild(&e.Event)
@@ -178,8 +187,8 @@ func (t *runTurn) EndedChild(e turn.Event) ([]turn.ChildEnd, error) {
 		return nil, err
 	}
 	last := len(s.Changed) - 1
-	// ChildEnded has appended the child's row. Move it to the front, because effects.Step.Spawned takes the number of
-	// children from the last row.
+	// ChildEnded has appended the child's row. Move it to the front, where takeChildEnd expects it. It must not stay
+	// last, because effects.Step.Spawned takes the number of children from the last row.
 	s.Changed = slices.Insert(s.Changed[:last], 0, s.Changed[last])
 	return t.takeChildEnd(&e.Event)
 }

@@ -24,10 +24,11 @@ func (t *runTurn) ServesAnother() bool {
 
 func (t *runTurn) RunningChildren() int { return t.pending.Running() }
 
-// Withdraw implements [turn.Calls]. The request is an urgent request to cancel, with a mark that limits it to one call.
+// Withdraw implements [turn.Calls]. It adds an urgent request to cancel the callee to the next commit, with a mark that
+// limits the request to this one call.
 func (t *runTurn) Withdraw(call *runlog.Entry) error {
-	// Release 0.3 does not know the mark, and would cancel the whole callee. Send nothing while it serves that
-	// definition.
+	// Release 0.3 does not know the mark, and would cancel the whole callee. Send nothing while workers of that release
+	// serve the callee's definition.
 	hasOldWorkers, err := t.executor.process.HasPreviousRelease(t.executor.ctx, call.Definition)
 	if err != nil {
 		return fault.Unreachable(err)
@@ -53,8 +54,8 @@ func (t *runTurn) Withdraw(call *runlog.Entry) error {
 // executionsPerScan is how many executions one search of a backlog looks for.
 const executionsPerScan = 250
 
-// DiscardUnserved implements [turn.Calls]. It groups the calls and the running children by definition, and discards
-// their events for each definition that has no workers.
+// DiscardUnserved implements [turn.Calls]. It groups the calls and the starts of the running children by definition.
+// For each definition that has no workers, it discards those that have not begun.
 func (t *runTurn) DiscardUnserved(calls []*runlog.Entry) error {
 	targets := make(map[string][]string) // the ids of executions, by definition
 	eventIDs := make(map[string]bool)    // the ids of the events that the run has sent them
@@ -87,8 +88,8 @@ func (t *runTurn) DiscardUnserved(calls []*runlog.Entry) error {
 	return nil
 }
 
-// discardIfNotBegun discards the events in eventIDs that wait for the executions ids of a definition, unless they may
-// have begun.
+// discardIfNotBegun searches the inbox for the events of the given executions of a definition. It discards those that
+// are listed in eventIDs, unless they may have begun.
 func (ex *executor) discardIfNotBegun(definition string, ids []string, eventIDs map[string]bool) error {
 	refs, err := lookup.OfMany{Store: ex.store.Sync(), Definition: definition, IDs: ids}.Find(ex.ctx)
 	if err != nil {
@@ -107,7 +108,8 @@ func (ex *executor) discardIfNotBegun(definition string, ids []string, eventIDs 
 }
 
 // hasNotBegun reports whether e, a call or the start of a child, has certainly not begun, and can be discarded without
-// a worker. x is the execution that e is for.
+// a worker. x is the execution with the id that e is addressed to. It counts as the callee only if it is stored and
+// belongs to e's definition.
 func (ex *executor) hasNotBegun(e *store.InboxEntry, x *store.Execution) bool {
 	u := lifecycle.Unserved{Event: e, Rules: ex.process.Rules(e.DefinitionID)}
 	isStored := x.Version > 0

@@ -91,8 +91,8 @@ type Journal interface {
 
 // Steps runs the code of steps, and collects the effects that the code requests.
 type Steps interface {
-	// Ask adds the labels, statements and events that add requests to the next commit. After an error it adds none of
-	// them. The ids of the events are derived from key.
+	// Ask calls the function add, and puts the labels, statements and events that it requests into the next commit.
+	// After an error it puts none of them there. The ids of the events are derived from key.
 	Ask(key string, add func(*effects.Step)) error
 	// Attempt prepares the nth attempt of the step name, with the idempotency key key.
 	Attempt(name, key string, nth int) Attempt
@@ -123,7 +123,8 @@ type Questions interface {
 	// Hold postpones a question: the next commit sends it again, due at until. That commit must also remove the
 	// original event.
 	Hold(e Event, until time.Time)
-	// Held calls each with groups of the declared questions that are held until later than after.
+	// Held finds the questions that this program has declared, and that are held beyond the time after. It passes them
+	// in groups to the function each.
 	Held(after time.Time, each func([]Event) error) error
 }
 
@@ -156,8 +157,8 @@ type Children interface {
 	CancelChildren()
 	// RunningChildren counts the children that have not ended, including those from before the run continued as new.
 	RunningChildren() int
-	// EndedChildren returns the end that the turn's event reports, and the ends whose events were discarded. open is
-	// how many children are still running according to the journal.
+	// EndedChildren returns the end that the turn's event reports, and the ends whose events were discarded. It detects
+	// the latter by comparing runningInJournal, the journal's count of running children, with the real count.
 	EndedChildren(runningInJournal int) ([]ChildEnd, error)
 	// EndedChild returns the end that an event from [Inbox.Later] reports, unless that end is already known.
 	EndedChild(Event) ([]ChildEnd, error)
@@ -166,8 +167,8 @@ type Children interface {
 // Inbox gives access to the events that wait behind the turn's own event.
 type Inbox interface {
 	// Later returns the next messages, questions, replies and ends of children that wait behind the turn's event. It
-	// returns each event once, and in order. all is true if no other such event was stored before the call. With
-	// Search, all is always true if there are no events.
+	// returns each event once, and in order. isComplete is true if every such event that was stored before the call has
+	// certainly been returned by now. With Search, an empty result is always complete.
 	Later(Look) (events []Event, isComplete bool, err error)
 	// Arrived says when to call Later again: when the channel delivers a value, or at the returned time unless that is
 	// zero.

@@ -93,7 +93,7 @@ func (w *worker) coreConfig() sched.Config {
 // scheduledDefinitions returns the worker's definitions in the form that the scheduler needs, and the names of those that
 // have limits. It also sets their profile labels.
 func (w *worker) scheduledDefinitions() (definitions []sched.Definition, limited []string) {
-	limits := make(map[permit.Limit]*permit.Limit)
+	canonicalLimits := make(map[permit.Limit]*permit.Limit)
 	for name, d := range w.definitions {
 		d.profileLabels = pprof.WithLabels(context.Background(), pprof.Labels("definition", name))
 		scheduled := sched.Definition{
@@ -106,7 +106,7 @@ func (w *worker) scheduledDefinitions() (definitions []sched.Definition, limited
 			ReusesIDs:  d.ReusesIDs,
 			HasHandler: d.HasHandler,
 		}
-		w.applyLimits(d, &scheduled, limits)
+		w.applyLimits(d, &scheduled, canonicalLimits)
 		definitions = append(definitions, scheduled)
 		if hasLimits := scheduled.Needs != nil; hasLimits {
 			limited = append(limited, name)

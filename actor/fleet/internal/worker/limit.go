@@ -60,13 +60,13 @@ func compareLimits(a, b appliedLimit) int {
 // applyLimits sets scheduled.Needs and scheduled.Grouped, which tell the scheduler which limits apply to each event of
 // d. It also adds d to w.limitUses. known maps each limit to its canonical pointer, and is shared by the calls for all
 // definitions.
-func (w *worker) applyLimits(d *Definition, scheduled *sched.Definition, known map[permit.Limit]*permit.Limit) {
+func (w *worker) applyLimits(d *Definition, scheduled *sched.Definition, canonical map[permit.Limit]*permit.Limit) {
 	byKind := make(map[string][]appliedLimit)
 	hasLimits := false
 	for kind, limits := range d.Kinds {
 		var ofKind []appliedLimit
 		for _, l := range limits {
-			ofKind = append(ofKind, w.registerLimit(l, d.Name, kind, known))
+			ofKind = append(ofKind, w.registerLimit(l, d.Name, kind, canonical))
 			hasLimits = true
 			if l.By != nil {
 				scheduled.Grouped = true
@@ -82,7 +82,7 @@ func (w *worker) applyLimits(d *Definition, scheduled *sched.Definition, known m
 
 // registerLimit returns l as it applies to the handler for one kind of event of a definition. It adds the limit to
 // known, and the definition to w.limitUses.
-func (w *worker) registerLimit(l Limit, definition, kind string, known map[permit.Limit]*permit.Limit) appliedLimit {
+func (w *worker) registerLimit(l Limit, definition, kind string, canonical map[permit.Limit]*permit.Limit) appliedLimit {
 	// A limit without a name of its own is identified by its definition, and by its handler if it applies to only one.
 	if !l.Named {
 		l.Definition = definition
@@ -90,20 +90,20 @@ func (w *worker) registerLimit(l Limit, definition, kind string, known map[permi
 			l.Name += " of " + kind
 		}
 	}
-	if known[l.Limit] == nil {
-		known[l.Limit] = &l.Limit
+	if canonical[l.Limit] == nil {
+		canonical[l.Limit] = &l.Limit
 	}
 	if !slices.Contains(w.limitUses[l.Limit], definition) {
 		w.limitUses[l.Limit] = append(w.limitUses[l.Limit], definition)
 	}
-	return appliedLimit{Limit: &l, canonical: known[l.Limit]}
+	return appliedLimit{Limit: &l, canonical: canonical[l.Limit]}
 }
 
 // needsFunc returns the function that tells the scheduler which permits an event of d needs. That function returns nil
 // for an event without limits. byKind holds the sorted limits of each kind of event.
 func (w *worker) needsFunc(d *Definition, byKind map[string][]appliedLimit) func(*store.InboxEntry) *sched.Needs {
 	// Consecutive events usually have the same limits, so they share one Needs to save memory.
-	last := &sched.Needs{}
+	lastNeeds := &sched.Needs{}
 	return func(e *store.InboxEntry) *sched.Needs {
 		keys := make([]permit.Key, 0, sched.MaxLimits)
 		limits, _ := lifecycle.ForKind(byKind, e.Event.Kind)
@@ -117,10 +117,10 @@ func (w *worker) needsFunc(d *Definition, byKind map[string][]appliedLimit) func
 		if len(keys) == 0 {
 			return nil
 		}
-		if !slices.Equal(keys, last.Keys) {
-			last = &sched.Needs{Keys: append([]permit.Key(nil), keys...)}
+		if !slices.Equal(keys, lastNeeds.Keys) {
+			lastNeeds = &sched.Needs{Keys: append([]permit.Key(nil), keys...)}
 		}
-		return last
+		return lastNeeds
 	}
 }
 
@@ -131,10 +131,10 @@ func (w *worker) groupOf(l *Limit, definition, id string) (group string) {
 		return ""
 	}
 	// The caller holds coreMu, and a logger may block, so both messages are logged in new goroutines.
-	const noTenant = "fleet: Limit.By gets a generated id, which names no group; enqueue such work, or its parent, with fleet.Under"
+	const noGroupWarning = "fleet: Limit.By gets a generated id, which names no group; enqueue such work, or its parent, with fleet.Under"
 	isGeneratedID := ids.IsUnder(id, "") // nothing precedes the generated part
-	if isGeneratedID && w.process.IsNewMistake(definition, noTenant) {
-		go w.process.Log.Warn(noTenant, "definition", definition, "execution", id)
+	if isGeneratedID && w.process.IsNewMistake(definition, noGroupWarning) {
+		go w.process.Log.Warn(noGroupWarning, "definition", definition, "execution", id)
 	}
 	err := fault.Safely(func() error {
 		group = l.By(id)

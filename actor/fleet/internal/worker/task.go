@@ -217,14 +217,14 @@ func (t *task) Recall(e store.InboxEntry) error {
 }
 
 // TellOwner sends the execution's owner a wake event that lists the events gone.
-func (t *task) TellOwner(gone []int64) {
+func (t *task) TellOwner(removedSeqs []int64) {
 	// After a handover by a process that is stopping, there may be no next owner. The wake event would then stay in the
 	// inbox and be reported as late, so none is sent.
 	mayHaveNoOwner := !t.invoker.Scheduled.Guest && t.w.env.Stopping.Err() != nil
 	if mayHaveNoOwner {
 		return
 	}
-	wake := record.Wake{Discarded: gone, Handled: true}
+	wake := record.Wake{Discarded: removedSeqs, Handled: true}
 	t.w.process.SendUrgent(t.w.ctx, t.def.Name, t.invoker.ID, record.WakeKind, wake)
 }
 
@@ -249,18 +249,24 @@ func (t *task) Failed(e *store.InboxEntry, f attempt.Failure) {
 			t.w.process.Log.Error("fleet: an execution cannot be read, so its events wait", "definition", name, "execution", t.invoker.ID, "error", f.Text)
 		}
 	case attempt.Retry, attempt.Permanent, attempt.Declined:
-		wasLastBeforeFallback := e.ExhaustedAfter == e.Attempts
-		if wasLastBeforeFallback {
-			t.w.process.Log.Warn("fleet: an event goes to its OnFailure handler", "definition", name, "kind", e.Event.Kind, "execution", t.invoker.ID, "event", e.Event.ID, "attempts", e.Attempts, "error", f.Text)
-		}
-		if e.Parked {
-			if record.IsCall(&e.Event) {
-				t.w.process.Replies.Check(record.CallID(&e.Event))
-			}
-			t.w.process.Log.Error("fleet: an event is parked", "definition", name, "kind", e.Event.Kind, "execution", t.invoker.ID, "event", e.Event.ID, "attempts", e.Attempts, "error", fault.Text(f.Err))
-		}
-		t.w.process.Observer.Failed(t.invoker.Handling(&e.Event, e.Attempts, f.Err), e.Parked)
+		t.reportFailedAttempt(e, f)
 	}
+}
+
+// reportFailedAttempt tells the observer that an attempt of the event e has failed. It logs the failure only if the
+// event now goes to its OnFailure handler, or is parked.
+func (t *task) reportFailedAttempt(e *store.InboxEntry, f attempt.Failure) {
+	goesToOnFailure := e.ExhaustedAfter == e.Attempts
+	if goesToOnFailure {
+		t.w.process.Log.Warn("fleet: an event goes to its OnFailure handler", "definition", t.def.Name, "kind", e.Event.Kind, "execution", t.invoker.ID, "event", e.Event.ID, "attempts", e.Attempts, "error", f.Text)
+	}
+	if e.Parked {
+		if record.IsCall(&e.Event) {
+			t.w.process.Replies.Check(record.CallID(&e.Event))
+		}
+		t.w.process.Log.Error("fleet: an event is parked", "definition", t.def.Name, "kind", e.Event.Kind, "execution", t.invoker.ID, "event", e.Event.ID, "attempts", e.Attempts, "error", fault.Text(f.Err))
+	}
+	t.w.process.Observer.Failed(t.invoker.Handling(&e.Event, e.Attempts, f.Err), e.Parked)
 }
 
 // CallDirectly tries to handle the call e in this process without storing it in the inbox first. If the scheduler

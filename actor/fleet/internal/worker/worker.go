@@ -228,10 +228,7 @@ func (w *worker) ownSlots(ctx context.Context, d *Definition, lease *coordinatio
 		})
 	}
 	unwatchLease := context.AfterFunc(lease.Lease(), func() { forEachSlot((*sched.Core).LoseSlot) })
-	// Exactly one process owns the first slot, or that part of it which has the empty id. It runs the definition's
-	// background work.
-	isLeader := numbers[0] == 0 && lease.Has("")
-	if isLeader {
+	if makesLeader(lease, numbers) {
 		w.background.Go(func() { w.watchChanges(ctx) })
 		w.background.Go(func() { w.watchSQLSends(ctx) })
 		w.background.Go(func() { d.Lead(ctx) })
@@ -254,6 +251,13 @@ func (w *worker) ownSlots(ctx context.Context, d *Definition, lease *coordinatio
 		unwatchLease()
 		done()
 	})
+}
+
+// makesLeader reports whether the holder of lease, which covers the slots with the given numbers, must run the
+// definition's background work. Only one process should do so, and the owner of slot 0 is chosen. That slot can be
+// split between several processes, so the lease must also cover one fixed id, for which the empty id is used.
+func makesLeader(lease *coordination.Slot, numbers []int) bool {
+	return numbers[0] == 0 && lease.Has("")
 }
 
 // ownsSchedule reports whether d is a periodic job, and the execution that holds its schedule belongs to slot.

@@ -141,8 +141,8 @@ func (c *Call) expire() {
 	time.AfterFunc(sched.AbandonAfter, func() {
 		c.isHung.Store(true)
 		t := c.task
-		isStillRunning := t.Host.Stuck(c) // This also frees the worker.
-		if isStillRunning {
+		wasWorkerFreed := t.Host.Stuck(c) // Stuck does nothing if the call has ended meanwhile.
+		if wasWorkerFreed {
 			t.Process.Log.Error("fleet: a handler is still running after its context has ended, which blocks its execution; make it return when ctx is done",
 				"definition", t.Scheduled.Definition, "kind", c.Event.Event.Kind, "execution", t.ID)
 		}

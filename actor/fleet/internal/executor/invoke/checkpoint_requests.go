@@ -143,12 +143,12 @@ func (cp *Checkpoints) saveResultRequests(m *asked.Memo, name, text string) (has
 
 // saveCursorRequests stores page, the requests made since the previous cursor, as a bundle. It returns the link for the
 // cursor that replaces last. The caller holds cp.semaphore.
-func (cp *Checkpoints) saveCursorRequests(last store.Checkpoint, name string, page []asked.Item) (link int64, err error) {
+func (cp *Checkpoints) saveCursorRequests(oldCursor store.Checkpoint, name string, page []asked.Item) (link int64, err error) {
 	previousLink := cp.cursorLinks[name]
 	// Make sure that the name has an entry. That marks it as used, so a later Recall restores nothing.
 	cp.cursorLinks[name] = previousLink
 	// An empty page needs no bundle, unless the stored cursor has a higher link, which the new cursor must exceed.
-	storedLink := bundles.LinkOf(last.Revision)
+	storedLink := bundles.LinkOf(oldCursor.Revision)
 	if len(page) == 0 && previousLink >= storedLink {
 		return previousLink, nil
 	}

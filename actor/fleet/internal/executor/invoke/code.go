@@ -169,11 +169,11 @@ func Ask(ctx context.Context, add func(*effects.Step)) error {
 
 // Send adds the event e to the commit of the running code that ctx belongs to, as [Ask] does. p is the process that has
 // built e, once is e's Once key if it has one, and err is the error from building e.
-func Send(ctx context.Context, p *process.Process, e store.Send, once string, err error) error {
+func Send(ctx context.Context, p *process.Process, e store.Send, onceKey string, err error) error {
 	return Ask(ctx, func(s *effects.Step) {
 		switch {
 		case err != nil: // e could not be built, and Check below records that error.
-		case once != "":
+		case onceKey != "":
 			err = &store.InvalidError{Field: "Once", Reason: "does not go with a commit, which sends its events once anyway; leave it out, use EnqueueTo with For, or use the method's own Enqueue or Send"}
 		case p.Store != CodeOf(ctx).Call.task.Process.Store:
 			err = &store.InvalidError{Field: "method", Reason: "is of another fleet, whose database may be another one"}

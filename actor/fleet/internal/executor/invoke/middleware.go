@@ -86,9 +86,9 @@ func (m *middlewareCall) next(ctx context.Context) error {
 // values in ctx, the events that the code sends carry the new values. If the code has requested an effect that could
 // not be added to its step, that error is returned, so that the middleware sees it.
 func (c *Code) callInnermost(ctx context.Context, do Func) error {
-	original, _ := process.ValuesIn(c)
+	originalValues, _ := process.ValuesIn(c)
 	values, valuesErr := process.ValuesIn(ctx)
-	if valuesErr != nil || values != original {
+	if valuesErr != nil || values != originalValues {
 		err := Ask(ctx, func(s *effects.Step) {
 			s.Check(fault.Permanent(valuesErr))
 			record.SetValues(&s.Event, values)

@@ -144,11 +144,7 @@ func (c *stepCursors) SaveCursor(ctx context.Context, name, text string) error {
 	c.semaphore <- struct{}{}
 	defer func() { <-c.semaphore }()
 	if c.isUnmoved(name, text) {
-		kept, err := json.Marshal(c.stored)
-		if err != nil {
-			return fault.Permanent(err)
-		}
-		return c.entry.SaveCursor(name, text, kept)
+		return c.saveUnmoved(name, text)
 	}
 	t := c.code.Call.task
 	ledger, memo := &c.code.ledger, c.code.memoOf(ctx)
@@ -167,6 +163,16 @@ func (c *stepCursors) SaveCursor(ctx context.Context, name, text string) error {
 		return nil
 	}
 	return c.storeUnlessOversized(name, text, memo)
+}
+
+// saveUnmoved writes a cursor again with the requests that are already stored, and adds none. The write fails if the
+// attempt may no longer store cursors, which tells the code to stop. The caller holds c.semaphore.
+func (c *stepCursors) saveUnmoved(name, text string) error {
+	encoded, err := json.Marshal(c.stored)
+	if err != nil {
+		return fault.Permanent(err)
+	}
+	return c.entry.SaveCursor(name, text, encoded)
 }
 
 // storeUnlessOversized stores text as the cursor name in the step's entry, together with c.requests[name]. If the
@@ -202,10 +208,10 @@ func (c *stepCursors) storeUnlessOversized(name, text string, memo *asked.Memo) 
 // isUnmoved reports whether the code has read the cursor name, and text is its stored value. Saving such a cursor lets
 // a retry skip no more work than before, so it must not cover any new requests.
 func (c *stepCursors) isUnmoved(name, text string) bool {
-	last, found := c.entry.Cursor(name)
+	storedText, found := c.entry.Cursor(name)
 	_, isOversized := c.oversized[name]
-	hasValue := found && last == text
-	return c.recalled[name] && !isOversized && hasValue
+	hasSameValue := found && storedText == text
+	return c.recalled[name] && !isOversized && hasSameValue
 }
 
 // storedWith returns what c.stored becomes once the cursor name is saved, both as a map and encoded.

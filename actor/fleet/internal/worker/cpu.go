@@ -9,9 +9,10 @@ import (
 )
 
 // measureCPU measures Go's run queue, which shows how long goroutines wait for a CPU, and reports the result to the
-// scheduler. negligible is [sched.Core.NegligibleRunQueue].
-func (w *worker) measureCPU(negligible int) {
-	sample := runqueue.Measure(negligible)
+// scheduler. It logs a warning if the scheduler finds that a shortage of CPU has begun. The waiting time is measured
+// only if the queue holds more goroutines than negligibleLength.
+func (w *worker) measureCPU(negligibleLength int) {
+	sample := runqueue.Measure(negligibleLength)
 	var becameShort bool
 	w.withCore(func(c *sched.Core) { becameShort = c.RunQueueMeasured(sample.Runnable, sample.Lag) })
 	if becameShort {
@@ -33,7 +34,7 @@ func (t *task) Fork(ctx context.Context) (join func(), ok bool) {
 	}
 	select {
 	case <-branch.Admitted:
-		if ctx.Err() == nil && t.MayStart() {
+		if ctx.Err() == nil && t.MayStart() { // ctx or a lease may have ended during the wait
 			return join, true
 		}
 	case <-ctx.Done():

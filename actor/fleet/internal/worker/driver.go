@@ -83,15 +83,17 @@ func (w *worker) coreConfig() sched.Config {
 	cfg := sched.Defaults()
 	cfg.Grace = w.Grace
 	cfg.Workers = cmp.Or(w.Concurrency, cfg.Workers)
+	// These two limits must not keep a high concurrency from being used.
 	cfg.Active = max(cfg.Active, cfg.Workers)
 	cfg.Commits = max(cfg.Commits, cfg.Workers)
 	cfg.MinHandlers = sched.HandlersPerCore * runtime.GOMAXPROCS(0)
+	// If write transactions run concurrently, the feed must expect rows to become visible out of order.
 	cfg.Feed.Concurrent = nature.Interleaves(w.process.Store.Sync().Traits())
 	return cfg
 }
 
-// scheduledDefinitions returns the worker's definitions in the form that the scheduler needs, and the names of those that
-// have limits. It also sets their profile labels.
+// scheduledDefinitions returns the worker's definitions in the form that the scheduler needs, and the names of those
+// that have limits. It also sets their profile labels.
 func (w *worker) scheduledDefinitions() (definitions []sched.Definition, limited []string) {
 	canonicalLimits := make(map[permit.Limit]*permit.Limit)
 	for name, d := range w.definitions {
@@ -115,13 +117,13 @@ func (w *worker) scheduledDefinitions() (definitions []sched.Definition, limited
 	return definitions, limited
 }
 
-// stopDriver waits for the remaining tasks, and then stops the driver. All slots must have been released, so that no
-// new task can start.
+// stopDriver waits for the remaining tasks, and then stops the timer, the exchanges of permits and the goroutine pool.
+// All slots must have been released, so that no new task can start.
 func (w *worker) stopDriver() {
 	w.activeCount.Wait()
 	w.withCore(func(*sched.Core) {
 		w.timer.Stop()
-		w.timer = nil
+		w.timer = nil // withCoreLocked starts no more effects from now on
 	})
 	w.stopExchanges()
 	w.goroutines.stop()
@@ -138,7 +140,8 @@ func (w *worker) withCore(input func(*sched.Core)) {
 // tickCore lets the core act on the time and on pending sends, without any other input.
 func (w *worker) tickCore() { w.withCore(func(*sched.Core) {}) }
 
-// withCoreLocked is withCore for a caller that already holds coreMu.
+// withCoreLocked gives the core the current time, the pending sends and then input. Unless the driver has stopped, it
+// then starts the resulting effects, and sets the timer for the core's next deadline. The caller holds coreMu.
 func (w *worker) withCoreLocked(input func(*sched.Core)) {
 	now := time.Now()
 	w.core.Tick(now)
@@ -177,8 +180,8 @@ func (w *worker) takePendingSent() [][]store.InboxEntry {
 }
 
 // queueSent is called by the store with events that this process has stored. The store's next batch waits for this
-// call, so it only queues the events, and another goroutine passes them to the core. That goroutine comes from the
-// pool, because a new one would first have to grow its stack.
+// call, so queueSent only queues the events, and schedules a call of tickCore to pass them to the core. tickCore runs
+// in the goroutine pool, because a new goroutine would first have to grow its stack.
 func (w *worker) queueSent(events []store.InboxEntry) {
 	w.sentMu.Lock()
 	defer w.sentMu.Unlock()
@@ -253,10 +256,11 @@ func (w *worker) startTask(scheduled *sched.Task) {
 }
 
 // startSideAction performs an action for t in another goroutine, while t's handler runs, and reports the result to the
-// core. The caller holds coreMu.
+// core. A guest's CancelIfEnded is only queued here: withCoreLocked passes the queue to checkGuests. The caller holds
+// coreMu.
 func (w *worker) startSideAction(t *task, action sched.Action) {
 	scheduled := t.invoker.Scheduled
-	// The checks of guests are collected, so that they share their reads: see guests.go.
+	// A guest is a task for an execution that another process owns. Guests share the reads for their checks.
 	if action == sched.CancelIfEnded && scheduled.Guest {
 		t.sideActions.Add(1)
 		w.guestsToCheck = append(w.guestsToCheck, t)
@@ -289,7 +293,8 @@ func (w *worker) logOverflow(definition string) {
 	}
 }
 
-// gainSlots adds the slots of a lease to the core. released is done when the core has released all of them.
+// gainSlots adds the slots of a lease to the core, and prompts listenToSlots to listen for their notifications. numbers
+// holds the numbers of those slots. The WaitGroup released is done when the core has released all of them.
 func (w *worker) gainSlots(d *Definition, lease *coordination.Slot, numbers []int) (slots []*sched.Slot, released *sync.WaitGroup) {
 	released = new(sync.WaitGroup)
 	released.Add(len(numbers))
@@ -304,8 +309,8 @@ func (w *worker) gainSlots(d *Definition, lease *coordination.Slot, numbers []in
 	return slots, released
 }
 
-// queueFinished queues a task that has ended, to be reported to the core. Tasks whose commits shared a request end at
-// the same time, and the queue lets them share one acquisition of coreMu.
+// queueFinished queues a task that has ended, for finishQueued to report to the core. Tasks whose commits shared a
+// request end at the same time, and the queue lets them share one acquisition of coreMu.
 func (w *worker) queueFinished(t *task) {
 	w.finishedMu.Lock()
 	defer w.finishedMu.Unlock()
@@ -340,6 +345,6 @@ func (w *worker) finishQueued() {
 	w.coreMu.Unlock()
 	for _, t := range finished {
 		t.deliverReplies()
-		t.attempt.Recycle()
+		t.attempt.Recycle() // the task is over, so its executor's memory can be reused
 	}
 }

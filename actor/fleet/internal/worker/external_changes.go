@@ -49,7 +49,8 @@ func (w *worker) becomeChangeWatcher(ctx context.Context) bool {
 	return true
 }
 
-// wakeAllChanged calls wakeChanged for as long as it removes the labels of a full page.
+// wakeAllChanged wakes the changed executions page by page. It stops at an error, or when less than a full page of
+// labels was removed. Any labels that remain are left for the next round of watchChanges.
 func (w *worker) wakeAllChanged(ctx context.Context) error {
 	for {
 		removed, err := w.wakeChanged(ctx)

@@ -11,9 +11,10 @@ import (
 	"github.com/quorate/quorate/internal/base/retry"
 )
 
-// runGlances substitutes for notifications on an rqlite cluster, until ctx ends. It repeatedly reads the highest
-// sequence number and reports it to the scheduler: see feed/glance.go. It stops if the engine rations its requests.
-// Failures are not logged, because the regular polls continue and log their own.
+// runGlances substitutes for notifications on an rqlite cluster, until ctx ends. A glance reads the inbox's highest
+// sequence number. From it the scheduler learns of new events, and chooses the pause until the next glance: see
+// feed/glance.go. runGlances returns early if glances are not cheap on this engine, or if the engine rations its
+// requests. Failures are not logged, because the regular polls continue and log their own.
 func (w *worker) runGlances(ctx context.Context) {
 	inbox := tables.Inbox{Store: w.process.Store.Sync()}
 	if !inbox.HasCheapGlance() {

@@ -48,9 +48,9 @@ func (p *goroutinePool) stop() {
 	}
 }
 
-// addGoroutines sends more goroutines to the queue if it needs them. It allows one more than are busy, so their number
-// doubles while functions block. Adding them one at a time would be too slow in a process that is short of CPU, where
-// each goroutine may wait long before it runs. The caller holds p.mu.
+// addGoroutines sends goroutines to the queue until one is on its way for each queued function, but at most p.busy+1.
+// While functions block, the number of goroutines therefore doubles with each round. Adding them one at a time would be
+// too slow in a process that is short of CPU, where each goroutine may wait long before it runs. The caller holds p.mu.
 func (p *goroutinePool) addGoroutines() {
 	wanted := min(len(p.queue), p.busy+1)
 	for p.starting < wanted {
@@ -70,7 +70,8 @@ func (p *goroutinePool) wakeOrSpawn() {
 	p.idle = p.idle[:last]
 }
 
-// work is the main function of each goroutine.
+// work is the main function of each goroutine. It alternates between draining the queue and waiting to be woken, until
+// drain tells it to exit.
 func (p *goroutinePool) work() {
 	// The garbage collector halves a stack of which less than a quarter is in use, and the next task would have to grow
 	// it again. The ballast keeps enough of an idle goroutine's stack in use.
@@ -112,7 +113,7 @@ func (p *goroutinePool) runFirst() {
 	p.queue[0] = nil
 	p.queue = p.queue[1:]
 	p.busy++
-	p.addGoroutines()
+	p.addGoroutines() // f may block, so other goroutines must take over the rest of the queue
 	p.mu.Unlock()
 	defer func() {
 		p.mu.Lock()

@@ -13,10 +13,11 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// Wake events and requests to cancel are delivered to an execution's owner, so a guest must check every second whether
-// its handler has to stop. With the shared queue most handlers run as guests, and separate checks would make up most of
-// a fleet's requests. The guests of a process therefore first read their executions and urgent rows together. Only a
-// guest whose execution has changed, or has an urgent row, then does the full check.
+// A guest is a task for an execution that another process owns. Wake events and requests to cancel are delivered to the
+// owner, so a guest must check every second whether its handler has to stop. With the shared queue most handlers run as
+// guests, and separate checks would make up most of a fleet's requests. The guests of a process therefore first read
+// their executions and urgent rows together. Only a guest whose execution has changed, or has an urgent row, then does
+// the full check, which is the side action CancelIfEnded.
 
 // versionWatch tracks the version of a guest's execution, to decide whether the guest needs a full check.
 type versionWatch struct {
@@ -32,8 +33,9 @@ const checksPerChange = 2
 // urgentPageSize is the page size for reading the guests' urgent rows.
 const urgentPageSize = 1000
 
-// checkGuests performs the side action CancelIfEnded for several guests at once. It also passes on operators' requests
-// to give up their hung handlers. The caller has added one to each guest's sideActions.
+// checkGuests starts the shared reads for several guests: it loads their executions, and reads their urgent rows. It
+// then runs finishGuestCheck for each guest in a new goroutine. The caller has added one to each guest's sideActions,
+// which finishGuestCheck marks as done.
 func (w *worker) checkGuests(guests []*task) {
 	ids := make([]string, len(guests))
 	loads := make([]*actor.Future[*store.Execution], len(guests))
@@ -58,9 +60,10 @@ func hasUrgentEvent(rows []store.InboxEntry, id string) bool {
 	})
 }
 
-// finishGuestCheck waits for the load of a guest's execution, does the full check if the execution has changed or may
-// have an urgent event, and reports the result to the core. givenUp lists the events whose handlers are to be abandoned
-// if they hang.
+// finishGuestCheck waits for the load of a guest's execution, does the full check if the execution has changed recently
+// or may have an urgent event, and reports the result to the core. givenUp holds the sequence numbers of the events
+// whose hung handlers an operator wants abandoned. It covers all guests, and the core ignores the events of other
+// tasks.
 func (t *task) finishGuestCheck(load *actor.Future[*store.Execution], mayHaveUrgentEvent bool, givenUp []int64) {
 	defer t.sideActions.Done()
 	t.versionWatch.update(load.Await(t.w.ctx))
@@ -80,8 +83,8 @@ func (t *task) finishGuestCheck(load *actor.Future[*store.Execution], mayHaveUrg
 	})
 }
 
-// givenUpIn returns the sequence numbers of the events whose hung handlers the wake events in rows ask to give up. A
-// wake event without such a request contributes 0, which matches no event.
+// givenUpIn returns the GivenUp field of each wake event in rows. An operator sets that field to an event's sequence
+// number, to have the event's hung handler abandoned. In other wake events the field is 0, which matches no event.
 func givenUpIn(rows []store.InboxEntry) (seqs []int64) {
 	for i := range rows {
 		if e := &rows[i]; feed.RowOf(e).Class == inboxrow.Wake {

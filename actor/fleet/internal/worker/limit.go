@@ -47,19 +47,19 @@ type appliedLimit struct {
 }
 
 // compareLimits sorts limits by acquisitionOrder, and named limits of equal order by their names. All definitions then
-// take named limits in the same order, which prevents them from waiting for each other in a cycle. The name that the
-// application gave such a limit is in Definition; Name only says which of the two bounds it is.
+// take named limits in the same order, which prevents them from waiting for each other in a cycle.
 func compareLimits(a, b appliedLimit) int {
 	order := a.acquisitionOrder() - b.acquisitionOrder()
 	if order == 0 && a.Named { // with an equal key, b is named too
+		// A named limit belongs to no single definition, so its Definition field holds the name instead.
 		return cmp.Compare(a.Definition, b.Definition)
 	}
 	return order
 }
 
-// applyLimits sets scheduled.Needs and scheduled.Grouped, which tell the scheduler which limits apply to each event of
-// d. It also adds d to w.limitUses. known maps each limit to its canonical pointer, and is shared by the calls for all
-// definitions.
+// applyLimits registers the limits of d, and describes them to the scheduler. If d has any limit, it sets
+// scheduled.Needs, and if a limit has groups, it sets scheduled.Grouped. The map canonical is shared by the calls for
+// all definitions: see appliedLimit.canonical.
 func (w *worker) applyLimits(d *Definition, scheduled *sched.Definition, canonical map[permit.Limit]*permit.Limit) {
 	byKind := make(map[string][]appliedLimit)
 	hasLimits := false
@@ -80,8 +80,8 @@ func (w *worker) applyLimits(d *Definition, scheduled *sched.Definition, canonic
 	}
 }
 
-// registerLimit returns l as it applies to the handler for one kind of event of a definition. It adds the limit to
-// known, and the definition to w.limitUses.
+// registerLimit returns l as it applies to the handler for one kind of event of a definition. It adds the limit to the
+// map canonical unless an equal limit is there, and records in w.limitUses that the definition uses the limit.
 func (w *worker) registerLimit(l Limit, definition, kind string, canonical map[permit.Limit]*permit.Limit) appliedLimit {
 	// A limit without a name of its own is identified by its definition, and by its handler if it applies to only one.
 	if !l.Named {
@@ -125,7 +125,8 @@ func (w *worker) needsFunc(d *Definition, byKind map[string][]appliedLimit) func
 }
 
 // groupOf returns the group of the execution id under the limit l. The group is empty if l has no groups, or if the
-// application's By function panics.
+// application's By function panics. groupOf logs such a panic. It also warns if the id is entirely generated, because
+// By cannot derive a meaningful group from it.
 func (w *worker) groupOf(l *Limit, definition, id string) (group string) {
 	if l.By == nil {
 		return ""

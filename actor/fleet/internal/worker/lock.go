@@ -16,8 +16,11 @@ import (
 
 // If several processes may handle an execution, its handlers run under the execution's lock: see package attempt. There
 // are about a million locks, and a hash of the execution's id selects one. Two executions with the same lock wait for
-// each other. If such a collision, or an unreachable database, prevents a handover, the slot is not released until the
-// handler ends. The handler is cancelled after the grace period.
+// each other.
+//
+// In a handover, a running handler takes its execution's lock, so that its slot can go to another process at once. If a
+// collision or an unreachable database prevents that, the slot is not released until the handler ends. The handler is
+// cancelled after the grace period.
 
 // lockCount is the number of distinct locks. It is limited because releases up to 0.5 never delete the rows of these
 // locks. It must not change, because all releases must agree on an execution's lock.
@@ -37,7 +40,8 @@ type executionLocks struct {
 // maxContendedLocks is the size at which executionLocks.contended is emptied.
 const maxContendedLocks = 10_000
 
-// tryAcquire takes the lock for key without waiting. It returns nil and no error if someone else holds the lock.
+// tryAcquire takes the lock for key without waiting. If someone else holds the lock, it returns nil and no error, and
+// keeps the Lock in l.contended for the next try.
 func (l *executionLocks) tryAcquire(ctx context.Context, key string) (held *coordination.Held, err error) {
 	lock := l.takeContended(key)
 	if lock == nil {
@@ -93,14 +97,13 @@ type heldLock struct {
 }
 
 // Lock tries to take the execution's lock, and reports whether it succeeded. If the lock is lost later, the task is
-// cancelled.
+// cancelled. A publisher's task does not get the lock while a process of an old release runs the same publisher.
 func (t *task) Lock() (isLocked bool, err error) {
 	key := t.invoker.ID
 	// A publisher has its own locks, so that its messages do not wait for the execution's handlers.
 	if t.def.Publisher {
 		key = t.def.Name + "/" + t.invoker.ID
-		// A process of an old release would publish the messages without the lock, so the lock is useless while one is
-		// running.
+		// A release before store schema 4 publishes without taking the lock, so the lock would not exclude it.
 		hasOldPeer, err := lookup.HasOldMember(t.w.ctx, t.w.process.Store.Sync(), record.SlotsOf(t.def.Name))
 		if hasOldPeer || err != nil {
 			return false, err

@@ -14,8 +14,8 @@ import (
 
 // This file reads the facts that the scheduler needs from outside the inbox.
 
-// readPriorities loads the runs ids, and reports their priorities to the scheduler. A run that cannot be loaded gets
-// its definition's priority.
+// readPriorities loads the workflow runs with the given ids, and reports their priorities to the scheduler. For a run
+// that cannot be loaded it reports the zero Priority, which stands for the definition's priority.
 func (w *worker) readPriorities(ctx context.Context, ids []string) {
 	loads := make([]*actor.Future[*store.Execution], len(ids))
 	for i, id := range ids {
@@ -33,9 +33,10 @@ func (w *worker) readPriorities(ctx context.Context, ids []string) {
 // oldPeersInterval is the pause between two checks for workers of an old release.
 const oldPeersInterval = 10 * time.Second
 
-// awaitUpgrade waits until no worker of release 0.5 or earlier runs the definition, and then allows the scheduler to
-// offer the definition's timers to other processes. It need not check again, because such a worker cannot start on the
-// upgraded database.
+// awaitUpgrade waits until no worker of a release before store schema 8 (release 0.5 or earlier) runs the definition,
+// or until ctx ends. Such a worker cannot see the due time of an event that is offered to it. Once none is left,
+// awaitUpgrade allows the scheduler to offer the definition's timers to other processes. It need not check again,
+// because an old worker cannot start on the upgraded database.
 func (w *worker) awaitUpgrade(ctx context.Context, definition string) {
 	for {
 		hasOldPeer, err := lookup.HasMemberBefore8(ctx, w.process.Store.Sync(), record.SlotsOf(definition))

@@ -17,8 +17,9 @@ const pausePollInterval = 5 * time.Second
 var errPaused = errors.New("fleet: the definition is paused")
 
 // serveUnlessPaused calls serve for each definition that is not paused, each in its own goroutine. When an operator
-// pauses a definition, the context of its call ends, and when the operator resumes it, serve is called again.
-// serveUnlessPaused returns when ctx has ended and all calls have returned.
+// pauses a definition, the context of its call ends, and when the operator resumes it, serve is called again. For a
+// paused job, cancelWhilePaused runs in the meantime. serveUnlessPaused returns when ctx has ended and all calls have
+// returned.
 func (w *worker) serveUnlessPaused(ctx context.Context, serve func(context.Context, *Definition)) {
 	var serving sync.WaitGroup
 	defer serving.Wait()
@@ -53,13 +54,14 @@ func (w *worker) serveUnlessPaused(ctx context.Context, serve func(context.Conte
 	})
 }
 
-// pollPaused calls apply with the names of the paused definitions, at once and then at intervals, until ctx ends.
+// pollPaused calls apply with the names of the paused definitions, at once and then at intervals, until ctx ends. If a
+// read fails, it logs that and skips the call.
 func (w *worker) pollPaused(ctx context.Context, apply func(paused []string)) {
 	var wait time.Duration // the first read does not wait
 	for retry.Sleep(ctx, wait) {
 		paused, err := w.process.Paused(ctx)
 		if err != nil {
-			wait = max(wait, time.Second)
+			wait = max(wait, time.Second) // wait is still 0 if no read has succeeded yet
 			if ctx.Err() == nil {
 				w.process.Log.Warn("fleet: failed to read which definitions are paused; retrying", "error", err)
 			}
@@ -80,8 +82,9 @@ type servingPeriod struct {
 // cancelWhilePaused carries out requests to cancel the jobs of a paused definition, until ctx ends. No process owns the
 // slots of such a definition, so the requests would otherwise wait until it is resumed.
 func (w *worker) cancelWhilePaused(ctx context.Context, definition string) {
-	// Each read also repeats the range of the previous one, because on PostgreSQL a row can become visible after a row
-	// with a higher sequence number.
+	// CancelPaused handles the requests after afterSeq, and returns the sequence number that it has reached. On
+	// PostgreSQL a row can become visible after a row with a higher number. afterSeq therefore lags one round behind,
+	// so that each range is read twice.
 	var afterSeq, previousEnd int64
 	for retry.Sleep(ctx, pausePollInterval) {
 		end, err := w.env.Control.CancelPaused(ctx, definition, afterSeq)

@@ -41,11 +41,13 @@ type permitExchanger struct {
 	isSweeping bool            // permitdb.Sweep has been started
 }
 
-// exchange sends one batch of requests to the database, and passes one grant for each request to the scheduler.
+// exchange sends one batch of requests to the database, and passes one grant for each request to the scheduler. It
+// first takes a lease if the process has none.
 func (x *permitExchanger) exchange(ctx context.Context, requests []permit.Request) {
 	w := x.w
 	grants := make([]permit.Grant, len(requests)) // a zero Grant has the status Failed
-	// The requests count on permits that were held under the lost lease, so they all fail.
+	// The scheduler made these requests assuming that it still had its permits. If the lease is lost, so are the
+	// permits, and all requests fail.
 	if isLeaseLost := x.lease != nil && !x.lease.Valid(); isLeaseLost {
 		x.dropLostLease(ctx)
 		w.withCore(func(c *sched.Core) { c.PermitsExchanged(grants) })
@@ -62,7 +64,7 @@ func (x *permitExchanger) exchange(ctx context.Context, requests []permit.Reques
 		w.process.Log.Warn("fleet: failed to get permits from the database; events with a limit wait until a retry succeeds", "error", err)
 	}
 	w.withCore(func(c *sched.Core) {
-		if w.permitLease == nil { // the lease was lost during the exchange, so the grants are void
+		if w.permitLease == nil { // the lease could not be taken or was lost meanwhile, so no grant is valid
 			clear(grants)
 		}
 		c.PermitsExchanged(grants)
@@ -82,13 +84,16 @@ func (x *permitExchanger) takeLease(ctx context.Context) error {
 		x.isSweeping = true
 		w.background.Go(func() { permitdb.Sweep(ctx, w.process.Store.Sync(), w.process.Log) })
 	}
+	// withCore is used for its lock, which guards permitLease.
 	w.withCore(func(*sched.Core) { w.permitLease = lease })
 	x.unwatch = context.AfterFunc(lease.Context(), func() { w.losePermits(lease) })
 	return nil
 }
 
-// dropLostLease reports the loss of the lease to the scheduler, and forgets the lease.
+// dropLostLease reports the loss of the lease to the scheduler, and releases and forgets the lease, so that the next
+// exchange takes a new one.
 func (x *permitExchanger) dropLostLease(ctx context.Context) {
+	// The callback from takeLease may not have run yet, so the loss is reported here too.
 	x.w.losePermits(x.lease)
 	x.unwatch()
 	_ = x.lease.Release(ctx) // if this fails, the lease expires

@@ -33,8 +33,8 @@ func (w *worker) runInboxReads(ctx context.Context) {
 }
 
 // listen passes the database's notifications of new events to the scheduler until ctx ends, and listens again after a
-// failure. While it is not listening, the scheduler polls more often. If the engine has no notifications, listen runs
-// glances instead.
+// failure or a change of slots. While it is not listening, the scheduler polls more often. listen gives up if the
+// connection cannot receive notifications. If the engine has none at all, listen calls runGlances instead.
 func (w *worker) listen(ctx context.Context) {
 	notifier, canNotify := w.process.Store.Sync().Engine().(engine.Notifier)
 	if !canNotify {
@@ -48,7 +48,7 @@ func (w *worker) listen(ctx context.Context) {
 			continue
 		}
 		if errors.Is(err, errors.ErrUnsupported) {
-			w.cannotListen.Store(true)
+			w.cannotListen.Store(true) // this also ends watchSQLSends
 			w.process.Log.Info("fleet: notifications do not work on this connection, so the inbox is polled", "reason", err)
 			return
 		}
@@ -67,7 +67,8 @@ func (w *worker) reportNotification() {
 	w.withCore(func(c *sched.Core) { c.Notified(isListening) })
 }
 
-// reportListeningEnded tells the scheduler that notifications have stopped. It then also polls, in case one was missed.
+// reportListeningEnded tells the scheduler that notifications have stopped. The scheduler then reads the inbox, in case
+// a notification was missed.
 func (w *worker) reportListeningEnded() {
 	const isListening = false
 	w.withCore(func(c *sched.Core) { c.Notified(isListening) })

@@ -47,8 +47,8 @@ func newTask(w *worker, st *sched.Task, lease *coordination.Slot) *task {
 	return t
 }
 
-// run runs the task's attempt up to its commit. If a commit is in flight, run returns and conclude is called when the
-// commit resolves, so that no goroutine is blocked meanwhile.
+// run runs the task's attempt up to its commit, and then calls conclude. If a commit is in flight, run returns first
+// and conclude is called when the commit resolves, so that no goroutine is blocked meanwhile.
 func (t *task) run() {
 	pprof.SetGoroutineLabels(t.def.profileLabels)
 	t.attempt = attempt.Attempt{Task: t.invoker.Scheduled, Host: t, Executor: t.def.NewExecutor(&t.invoker)}
@@ -87,9 +87,9 @@ func (t *task) close() {
 	t.w.queueFinished(t)
 }
 
-// MayStart reports whether a handler may start at this moment: the task is not cancelled, and every lease and lock that it
-// relies on is valid. It checks them directly, because a process that has stalled may resume before their contexts are
-// cancelled.
+// MayStart reports whether a handler may start at this moment: the task is not cancelled, and every lease and lock that
+// it relies on is valid. It checks them directly, because a process that has stalled may resume before their contexts
+// are cancelled.
 func (t *task) MayStart() bool {
 	lock := t.lock.Load()
 	switch {
@@ -102,8 +102,9 @@ func (t *task) MayStart() bool {
 	return true
 }
 
-// IsSoleHandler reports whether a running handler is still the only one of its execution. Unlike MayStart, it stays true after
-// a handover, when the execution's lock has replaced the slot's lease.
+// IsSoleHandler reports whether a running handler is still the only one of its execution: the task is not cancelled,
+// and has a valid lock on the execution or, without a lock, a valid lease on the slot. Unlike MayStart, it stays true
+// after a handover, when the lock has replaced the lease.
 func (t *task) IsSoleHandler() bool {
 	// The lease must be checked before the lock. A handover takes the lock and then ends the lease, so in the other
 	// order both checks could fail.
@@ -116,7 +117,8 @@ func (t *task) IsSoleHandler() bool {
 
 func (t *task) Cancelled() bool { return t.invoker.Cancelled() }
 
-// Stuck frees the task's worker if call is still running after its timeout, and reports whether it did.
+// Stuck is called some time after call has timed out. If the call is still running, Stuck asks the scheduler to give
+// the task's worker to other tasks. It reports whether the scheduler did so.
 func (t *task) Stuck(call *invoke.Call) (wasFreed bool) {
 	t.w.withCore(func(c *sched.Core) {
 		if isStillRunning := t.invoker.Call() == call; isStillRunning {
@@ -140,7 +142,7 @@ func (t *task) Resume() bool {
 	var mustWait bool
 	t.w.withCore(func(c *sched.Core) { mustWait = c.Resume(t.invoker.Scheduled) })
 	if !mustWait {
-		return !t.abandoned.Load()
+		return !t.abandoned.Load() // the core never makes an abandoned task wait, so it cannot refuse one
 	}
 	mayProceed := <-t.resumed
 	return mayProceed && t.MayStart() // a lease may have ended during the wait
@@ -162,9 +164,9 @@ func (t *task) EventsConsumed(seqs []int64) {
 }
 
 // abandon is called when the scheduler stops waiting for the task. It releases the execution's lock, so that the
-// execution can continue elsewhere even though the handler may still be running.
+// execution can continue elsewhere. If the handler is still running, it also logs an error.
 func (t *task) abandon() {
-	t.abandoned.Store(true)
+	t.abandoned.Store(true) // set before Unlock, so that a concurrent Lock releases the lock that it gets
 	if t.invoker.RunsCode() {
 		t.w.process.Log.Error("fleet: a handler is still running after its context has ended, and another process may take over its execution; make it return when ctx is done", "definition", t.def.Name, "execution", t.invoker.ID)
 	}
@@ -197,29 +199,35 @@ func (t *task) Begin() bool {
 	return false
 }
 
-// Returned tells the scheduler that the handlers have returned, and waits for any side action in progress.
+// Returned tells the scheduler that the handlers have returned, after which it starts no more side actions. Returned
+// then waits for any side action in progress, because that may still be using the attempt and its executor.
 func (t *task) Returned() {
 	t.w.withCore(func(c *sched.Core) { c.Returned(t.invoker.Scheduled, t.invoker.Calls) })
 	t.sideActions.Wait()
 }
 
+// Inbox reads the rows of the inbox that q selects.
 func (t *task) Inbox(q store.InboxQuery) ([]store.InboxEntry, error) {
 	return source.New(t.w.ctx, t.w.process.Store).Inbox(q)
 }
 
+// Defer stores the delivery state of the row e, such as its attempts and backoff.
 func (t *task) Defer(e store.InboxEntry) error {
 	_, err := t.w.process.Store.Defer(t.w.ctx, e).Await(t.w.ctx)
 	return err
 }
 
+// Recall ends the delegation of the row e, so that only the owner of its slot handles it.
 func (t *task) Recall(e store.InboxEntry) error {
 	return tables.Inbox{Store: t.w.process.Store.Sync()}.Recall(t.w.ctx, &e)
 }
 
-// TellOwner sends the execution's owner a wake event that lists the events gone.
+// TellOwner is called by a task whose execution another process owns. It sends that owner a wake event with the
+// sequence numbers of the events that the task has removed from the inbox. It does not wait for the send, because the
+// owner also finds out by polling.
 func (t *task) TellOwner(removedSeqs []int64) {
-	// After a handover by a process that is stopping, there may be no next owner. The wake event would then stay in the
-	// inbox and be reported as late, so none is sent.
+	// A task that is not a guest has handed its slot over. If that was because this process is stopping, there may be
+	// no next owner. The wake event would then stay in the inbox and be reported as late, so none is sent.
 	mayHaveNoOwner := !t.invoker.Scheduled.Guest && t.w.env.Stopping.Err() != nil
 	if mayHaveNoOwner {
 		return
@@ -235,8 +243,9 @@ func (t *task) Unreachable(err error) {
 	}
 }
 
-// Failed reports a stored failure to the log and the observer. e is the event's updated row. If a call was parked,
-// Failed also prompts any caller in this process to check on it.
+// Failed reports a failure that has been stored in the event's row e. If the event waits because this process cannot
+// handle it or read its execution, Failed only logs that, unless it did so recently. A failed attempt goes to
+// reportFailedAttempt.
 func (t *task) Failed(e *store.InboxEntry, f attempt.Failure) {
 	name := t.def.Name
 	switch f.Kind {
@@ -256,11 +265,13 @@ func (t *task) Failed(e *store.InboxEntry, f attempt.Failure) {
 // reportFailedAttempt tells the observer that an attempt of the event e has failed. It logs the failure only if the
 // event now goes to its OnFailure handler, or is parked.
 func (t *task) reportFailedAttempt(e *store.InboxEntry, f attempt.Failure) {
+	// ExhaustedAfter is the number of the attempt after which the event is passed to OnFailure, or 0.
 	goesToOnFailure := e.ExhaustedAfter == e.Attempts
 	if goesToOnFailure {
 		t.w.process.Log.Warn("fleet: an event goes to its OnFailure handler", "definition", t.def.Name, "kind", e.Event.Kind, "execution", t.invoker.ID, "event", e.Event.ID, "attempts", e.Attempts, "error", f.Text)
 	}
 	if e.Parked {
+		// A parked call sends no reply, so a caller in this process is prompted to check on it now.
 		if record.IsCall(&e.Event) {
 			t.w.process.Replies.Check(record.CallID(&e.Event))
 		}
@@ -295,8 +306,8 @@ func (d *Definition) CallDirectly(ctx context.Context, e store.Send) *actor.Done
 }
 
 // deliverReplies passes the task's replies to the callers in this process. If the task was a direct call that did not
-// commit, it sends the call through the inbox. It runs after the core has finished the task, so that a caller who calls
-// again at once finds the mailbox free.
+// commit, it also sends the call through the inbox. It runs after the core has finished the task. Otherwise a caller
+// who calls again at once would find the mailbox busy, and could not call directly.
 func (t *task) deliverReplies() {
 	if len(t.invoker.Undelivered) > 0 {
 		t.w.process.Replies.Deliver(t.invoker.Undelivered)

@@ -114,6 +114,9 @@ type worker struct {
 	driver
 }
 
+// newWorker returns a worker that has not started yet. The worker's context is not cancelled with ctx, so that handlers
+// can finish and commit during the grace period. It also hides any fleet values in ctx, so that a handler sees only the
+// values that its event carries.
 func newWorker(ctx context.Context, p *process.Process, leases *coordination.Provider, cfg Config, definitions map[string]*Definition) *worker {
 	return &worker{
 		Config:           cfg,
@@ -168,7 +171,8 @@ func Run(ctx context.Context, p *process.Process, leases *coordination.Provider,
 }
 
 // shouldLogFailure reports whether err is a failure that needs a log line. It needs none if ctx has ended, or if a
-// failure with the same subject was logged recently. A result of true is recorded as such a line.
+// failure with the same subject was logged recently. When it returns true, it notes the subject as logged, so the
+// caller must then write the line.
 func (w *worker) shouldLogFailure(ctx context.Context, err error, subject string) bool {
 	if err == nil || ctx.Err() != nil {
 		return false
@@ -184,15 +188,17 @@ func slotID(definition string, number int) int64 {
 	return definitionBits | int64(number)
 }
 
-// serve takes part in the division of a definition's slots, and handles the events of those that it gets. It returns
-// when ctx has ended and the slots are released. Handlers that were handed over may run beyond that, until the grace
-// period ends.
+// serve competes with the other processes for a definition's slots, and handles the events of the slots that it gains.
+// It returns when ctx has ended and the slots are released. A handler that has been handed over, and so runs under its
+// execution's lock instead of a slot's lease, may continue until the grace period ends.
 func (w *worker) serve(ctx context.Context, d *Definition, slots *coordination.Slots) error {
 	w.withCore(func(c *sched.Core) { c.OpenDefinition(d.Name) })
 	w.background.Go(func() { w.awaitUpgrade(ctx, d.Name) })
+	// CallDirectly finds the worker through servedBy.
 	d.servedBy.Store(w)
 	defer d.servedBy.Store(nil)
-	// The definition is stopped as soon as ctx ends, or else when serve returns.
+	// Stopping the definition starts the grace period of its handlers. That must happen as soon as ctx ends, because
+	// Run below may wait for those handlers. The deferred call covers the case that Run fails earlier.
 	stopDefinition := sync.OnceFunc(func() { w.withCore(func(c *sched.Core) { c.StopDefinition(d.Name) }) })
 	defer stopDefinition()
 	unwatchCtx := context.AfterFunc(ctx, stopDefinition)
@@ -214,9 +220,10 @@ func slotNumbers(held *coordination.Slot) []int {
 	return numbers
 }
 
-// ownSlots starts handling the events of the slots that lease covers. When ctx ends, it drains the slots, and calls
-// done once the lease may be released. If the lease expires first, the scheduler is told that the slots are lost.
-// ownSlots returns at once, so that an idle slot costs no goroutine.
+// ownSlots starts handling the events of the slots that lease covers, and starts any background work that belongs to
+// those slots. When ctx ends, it drains the slots, and calls done once the lease may be released. If the lease expires
+// first, the scheduler is told that the slots are lost. ownSlots returns at once, so that an idle slot costs no
+// goroutine.
 func (w *worker) ownSlots(ctx context.Context, d *Definition, lease *coordination.Slot, done func()) {
 	numbers := slotNumbers(lease)
 	slots, released := w.gainSlots(d, lease, numbers)
@@ -239,9 +246,10 @@ func (w *worker) ownSlots(ctx context.Context, d *Definition, lease *coordinatio
 	if ownsSchedule(d, lease) {
 		released.Go(func() { w.schedulePeriodic(ctx, d) }) // the lease is kept until this has returned
 	}
+	// When ctx ends, the process stops counting as the owner at once, but keeps the lease until the slots are drained.
 	context.AfterFunc(ctx, func() {
 		for _, number := range numbers {
-			d.slotLeases[number].CompareAndSwap(lease, nil)
+			d.slotLeases[number].CompareAndSwap(lease, nil) // a newer lease of the same slot must stay
 		}
 		forEachSlot((*sched.Core).DrainSlot)
 		if errors.Is(context.Cause(ctx), coordination.ErrLost) {
@@ -270,8 +278,8 @@ func ownsSchedule(d *Definition, slot *coordination.Slot) bool {
 }
 
 // schedulePeriodic sends the event that stores a periodic job's schedule, and retries until that succeeds or ctx ends.
-// Each new owner of the schedule's slot calls it. If every process did so at startup instead, an old version that
-// restarts during a deployment could permanently overwrite the new schedule.
+// Each new owner of the schedule's slot calls it. If every process sent the event at startup instead, an old version of
+// the program that restarts during a deployment could permanently overwrite the new schedule.
 func (w *worker) schedulePeriodic(ctx context.Context, d *Definition) {
 	const noOnceKey = ""
 	var noDueTime time.Time

@@ -62,9 +62,10 @@ func InHandler(ctx context.Context) bool {
 // isRunning reports whether the call has not ended yet.
 func (c *Call) isRunning() bool { return c.task.Call() == c }
 
-// Start begins a call for the event e. It creates the call's context with the values in carried, starts the timeout,
-// and tells the observer, which sees the call under the name handler. The caller must then run the application's code,
-// and pass its error to [Call.End].
+// Start begins a call for the event e. It creates the call's context, starts the timeout, and tells the observer, if
+// there is one. The parameter handler is the name under which the observer sees the call, and carried holds the context
+// values and the trace span that the call inherits. The caller must then run the application's code, and pass its error
+// to [Call.End].
 func (t *Task) Start(handler string, timeout time.Duration, e *store.InboxEntry, carried record.Carried) *Call {
 	t.Calls++
 	c := &Call{task: t, Event: e, Began: time.Now(), Timeout: timeout}
@@ -84,7 +85,8 @@ func (t *Task) Start(handler string, timeout time.Duration, e *store.InboxEntry,
 	return c
 }
 
-// beginObserving tells the observer that the call begins, and makes the context that it returns the call's context.
+// beginObserving tells the observer that the call begins, and keeps the description in c.observed for [Call.End]. The
+// context that the observer returns becomes the call's context.
 func (c *Call) beginObserving(handler string, carried record.Carried) {
 	t, e := c.task, c.Event
 	c.observed = new(t.Handling(&e.Event, e.Attempts+1, nil))
@@ -139,6 +141,7 @@ func (c *Call) ExpireAfter(d time.Duration) {
 func (c *Call) expire() {
 	c.cancel(fault.ErrTimeout)
 	time.AfterFunc(sched.AbandonAfter, func() {
+		// [Task.Running] shows this flag to operators. It has no effect if the call has ended.
 		c.isHung.Store(true)
 		t := c.task
 		wasWorkerFreed := t.Host.Stuck(c) // Stuck does nothing if the call has ended meanwhile.
@@ -168,7 +171,7 @@ func (c *Call) End(err error) error {
 	err = fault.WithCause(c.Ctx, err)
 	if c.observed != nil {
 		c.observed.Took = time.Since(c.Began)
-		// Keep the reason from MarkFailed. A request to run again is not reported as an error.
+		// The observer gets err, unless MarkFailed has already set a reason, or err only asks to run the handler again.
 		wasMarkedFailed := c.observed.Final
 		if !wasMarkedFailed && !fault.IsAgain(err) {
 			c.observed.Err = err

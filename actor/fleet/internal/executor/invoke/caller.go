@@ -7,12 +7,12 @@ import "context"
 
 type publisherKey struct{}
 
-// PublisherContext returns the context for a publisher. [RunningCallOf] finds the call in it, but [CallOf] does not, so a
-// publisher cannot use the functions that are meant for handlers.
+// PublisherContext returns the context for a publisher. [RunningCallOf] finds the call in it, but [CallOf] does not, so
+// a publisher cannot use the functions that are meant for handlers.
 func (c *Call) PublisherContext() context.Context { return context.WithValue(c.Ctx, publisherKey{}, c) }
 
-// RunningCallOf returns the running call of the handler, turn or publisher that ctx is derived from. It returns nil if there
-// is no such call, or if the call has ended.
+// RunningCallOf returns the running call of the handler, turn or publisher that ctx is derived from. It returns nil if
+// there is no such call, or if the call has ended.
 func RunningCallOf(ctx context.Context) *Call {
 	c := CallOf(ctx)
 	if c == nil {

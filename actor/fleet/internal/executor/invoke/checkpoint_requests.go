@@ -41,8 +41,8 @@ type memoScope struct {
 
 type memoKey struct{}
 
-// memoOf returns the Memo in whose function ctx is used. It returns nil outside a Memo. It also returns nil if another
-// attempt than c has called the Memo, because a Memo exists only in the ledger of its own attempt.
+// memoOf returns the Memo whose function was given ctx or a parent of ctx, or nil if there is none. It also returns nil
+// if that Memo was called by an attempt other than c, because a Memo exists only in the ledger of its own attempt.
 func (c *Code) memoOf(ctx context.Context) *asked.Memo {
 	if scope, _ := ctx.Value(memoKey{}).(memoScope); scope.code == c {
 		return scope.memo
@@ -54,6 +54,8 @@ func (c *Code) memoOf(ctx context.Context) *asked.Memo {
 // stored with the Memo's result. Call leave on the same goroutine when the function has ended.
 func (cp *Checkpoints) Enter(ctx context.Context, name string) (memoCtx context.Context, leave func()) {
 	code := &cp.call.code
+	// The token marks the stream entries that this run of the function emits. The last argument is the enclosing Memo,
+	// if Memos are nested.
 	memo := code.ledger.Enter(name, stream.NewToken(), code.memoOf(ctx))
 	memoCtx = context.WithValue(ctx, memoKey{}, memoScope{code: code, memo: memo})
 	return memoCtx, func() { code.ledger.Leave(memo) }
@@ -93,12 +95,15 @@ func (cp *Checkpoints) Recall(ctx context.Context, name string) (text string, fo
 		}
 	}
 	ledger, memo := &cp.call.code.ledger, cp.call.code.memoOf(ctx)
+	// On the first use of the name, the ledger adds items to the attempt. The attempt then continues the stored chain
+	// of bundles, so the next save must link to it.
 	isFirstUse := ledger.Recall(name, items, memo)
 	if isFirstUse {
 		cp.cursorLinks[name] = bundles.LinkOf(stored.Revision)
 	}
 	cp.recalled[name] = true
-	// Tell the ledger the position from which the code continues. It becomes part of the keys of emitted entries.
+	// Tell the ledger the position from which the code continues: the cursor's count, or the name of a cursor that does
+	// not exist yet. The position becomes part of the keys of the stream entries that the code emits next.
 	switch {
 	case isCursor(stored):
 		ledger.Reach(bundles.CountOf(stored.Revision), memo)
@@ -122,16 +127,16 @@ func (cp *Checkpoints) requestsOf(c store.Checkpoint) (items []asked.Item, _ err
 	return items, err
 }
 
-// saveResultRequests stores the requests that the function of the Memo m has made, as the bundle for the result text.
-// It reports whether there were any.
+// saveResultRequests stores the requests that the function of the Memo m has made, and reports whether there were any.
+// name and text are the Memo's name and result. The bundle contains a digest of text, by which the result finds it.
 func (cp *Checkpoints) saveResultRequests(m *asked.Memo, name, text string) (hasRequests bool, err error) {
 	items, err := cp.call.code.ledger.Keep(m)
 	if err != nil {
 		return false, err
 	}
 	cp.mu.Lock()
-	// An earlier attempt may have stored a bundle and died before its result. An equal result would refer to that
-	// bundle, so a newer bundle has to supersede it, even an empty one.
+	// An earlier attempt may have stored a bundle and died before storing its result. If this attempt has the same
+	// result, that result would find the orphaned bundle. A newer bundle has to supersede it, even an empty one.
 	hasOrphan := len(cp.shelf.ByName[name]) > 0
 	cp.mu.Unlock()
 	hasRequests = len(items) > 0
@@ -141,13 +146,15 @@ func (cp *Checkpoints) saveResultRequests(m *asked.Memo, name, text string) (has
 	return hasRequests, cp.saveBundle(&bundles.Bundle{Name: name, Digest: bundles.DigestOf(text), Items: items})
 }
 
-// saveCursorRequests stores page, the requests made since the previous cursor, as a bundle. It returns the link for the
-// cursor that replaces last. The caller holds cp.semaphore.
+// saveCursorRequests stores page, the requests made since the previous save of the cursor name, as a bundle. It returns
+// the link that the new cursor must contain. oldCursor is the stored cursor that the new one will replace, or the zero
+// value. The caller holds cp.semaphore.
 func (cp *Checkpoints) saveCursorRequests(oldCursor store.Checkpoint, name string, page []asked.Item) (link int64, err error) {
 	previousLink := cp.cursorLinks[name]
 	// Make sure that the name has an entry. That marks it as used, so a later Recall restores nothing.
 	cp.cursorLinks[name] = previousLink
-	// An empty page needs no bundle, unless the stored cursor has a higher link, which the new cursor must exceed.
+	// An empty page needs no bundle, unless oldCursor has a higher link. The link is the high part of a revision, so a
+	// cursor with a lower link could not replace oldCursor.
 	storedLink := bundles.LinkOf(oldCursor.Revision)
 	if len(page) == 0 && previousLink >= storedLink {
 		return previousLink, nil
@@ -157,14 +164,14 @@ func (cp *Checkpoints) saveCursorRequests(oldCursor store.Checkpoint, name strin
 		return 0, err
 	}
 	cp.cursorLinks[name] = link
-	cp.call.code.ledger.Stored(name)
+	cp.call.code.ledger.Stored(name) // The ledger leaves these requests out of the next page.
 	return link, nil
 }
 
 // newLink reserves a link that is higher than storedLink and than the links of all known bundles.
 func (cp *Checkpoints) newLink(storedLink int64) int64 {
-	// An attempt that has lost its lease may still be writing. The random gap makes it unlikely that both choose the
-	// same link.
+	// Another attempt, which has lost its lease, may still be writing bundles. The random gap makes it unlikely that
+	// the two attempts choose the same link.
 	const maxGap = 1 << 10
 	cp.mu.Lock()
 	defer cp.mu.Unlock()
@@ -172,7 +179,8 @@ func (cp *Checkpoints) newLink(storedLink int64) int64 {
 	return cp.shelf.LastLink
 }
 
-// saveBundle checks the requests in b, and writes b as one or more rows among the event's checkpoints.
+// saveBundle checks the requests in b, marks b with the attempt that writes it, and writes it as one or more rows among
+// the event's checkpoints. It fails if the event's bundles would exceed maxShelfBytes.
 func (cp *Checkpoints) saveBundle(b *bundles.Bundle) error {
 	t := cp.call.task
 	if err := checkRequests(t.Process.Store.Sync(), b.Items); err != nil {
@@ -180,6 +188,7 @@ func (cp *Checkpoints) saveBundle(b *bundles.Bundle) error {
 	}
 	b.Attempt = cp.call.code.ledger.Attempt()
 	b.Fallback = cp.isOnFailure()
+	// A row also stays well below the size limit for a state, which depends on the store.
 	maxRowBytes := min(maxPartBytes, hidden.Of(t.Process.Store.Sync()).MaxState()/2)
 	rows, err := b.Rows(maxRowBytes)
 	if err != nil {
@@ -224,8 +233,9 @@ func checkRequests(s *store.Store, items []asked.Item) error {
 	return hidden.Of(s).Check(labels, sends)
 }
 
-// warnOfGuesses logs the cases in which the ledger had to guess whether several attempts have repeated one request or
-// made separate requests.
+// warnOfGuesses warns of requests that this attempt has made although a checkpoint has restored a matching one from an
+// earlier attempt. The ledger has to guess whether the code meant one effect or two. It applies those in
+// account.Repeated once, and account.Doubted as a separate effect.
 func (c *Code) warnOfGuesses(account asked.Account) {
 	t := c.Call.task
 	warn := func(text string, r *asked.Request) {

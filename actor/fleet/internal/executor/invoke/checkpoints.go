@@ -71,8 +71,9 @@ type Checkpoints struct {
 	shelf       *bundles.Shelf              // the requests that are stored with the checkpoints
 }
 
-// CheckpointsOf returns the checkpoints of the handler that ctx belongs to, and loads them on first use. It fails if name
-// is not a valid name for a checkpoint, or if ctx does not belong to a running handler or job.
+// CheckpointsOf returns the checkpoints of the handler that ctx belongs to, and loads them on first use. name is the
+// checkpoint that the caller is about to use, and is only validated. CheckpointsOf fails if ctx does not belong to a
+// running handler or job. It stops a direct call, because checkpoints need the event's row in the inbox.
 func CheckpointsOf(ctx context.Context, name string) (*Checkpoints, error) {
 	c := CallOf(ctx)
 	if c == nil || !c.isRunning() {
@@ -87,6 +88,7 @@ func CheckpointsOf(ctx context.Context, name string) (*Checkpoints, error) {
 	if err := c.stopIfDirect(); err != nil {
 		return nil, err
 	}
+	// Several goroutines of the handler may get here at once, and all must use the same Checkpoints.
 	if c.checkpoints.Load() == nil {
 		c.checkpoints.CompareAndSwap(nil, &Checkpoints{call: c, event: *c.Event, semaphore: make(chan struct{}, 1)})
 	}
@@ -102,8 +104,7 @@ func checkName(name string) error {
 	return fault.Permanent(names.Check("name", name, maxCheckpointName))
 }
 
-// load reads the event's checkpoints, unless that has been done, and tells the attempt's ledger which requests are
-// stored with them.
+// load reads the event's checkpoints into memory, unless that has been done.
 func (cp *Checkpoints) load() error {
 	cp.semaphore <- struct{}{}
 	defer func() { <-cp.semaphore }()
@@ -123,12 +124,14 @@ func (cp *Checkpoints) load() error {
 	for _, c := range rows {
 		cp.noteStored(c)
 	}
+	// Before any checkpoint is used, the ledger must know all requests that earlier attempts have stored, and how often
+	// their cursors have moved.
 	cp.call.code.ledger.Track(shelf.AllItems(), int(cp.cursorCount))
 	return nil
 }
 
-// read reads the event's rows from the database. It returns the checkpoints themselves, and a shelf with the requests
-// that are stored with them.
+// read reads the event's checkpoint rows from the database, and separates them. Rows with the reserved prefix hold the
+// requests that are stored with checkpoints, and are returned as a shelf. The others are the application's checkpoints.
 func (cp *Checkpoints) read() (checkpoints []store.Checkpoint, _ *bundles.Shelf, _ error) {
 	t := cp.call.task
 	var rows, bundleRows []store.Checkpoint
@@ -154,8 +157,9 @@ func (cp *Checkpoints) read() (checkpoints []store.Checkpoint, _ *bundles.Shelf,
 	return checkpoints, shelf, nil
 }
 
-// retryRequest calls try, a database request, until it succeeds, fails permanently, or the handler's context ends. The
-// first try is made even if the context has already ended, because a result that has been computed is worth storing.
+// retryRequest calls try, a database request, until it succeeds, fails permanently, or the handler's context ends. If
+// the event's row is gone, it also cancels the handler. The first try is made even if the context has already ended,
+// because a result that has been computed is worth storing.
 func (cp *Checkpoints) retryRequest(try func() error) error {
 	for pauses := retry.Pauses(); ; {
 		switch err := try(); {
@@ -209,9 +213,11 @@ func (cp *Checkpoints) Claim(ctx context.Context, name string) (text string, fou
 }
 
 // claim reserves name for one call of fleet.Memo, and returns the result that is stored under it, if there is one.
-// Unlike [Checkpoints.Claim], it does not restore the requests of that result.
+// Unlike [Checkpoints.Claim], it does not restore the requests of that result. If the task has lost its execution,
+// claim cancels the task.
 func (cp *Checkpoints) claim(ctx context.Context, name string) (text string, found bool, err error) {
-	// If another process has taken over, it may have stored a result that this call has not read.
+	// A process that has taken over may have stored a result since the checkpoints were loaded. Without this check, the
+	// Memo's function would then run again.
 	if t := cp.call.task; !t.Host.IsSoleHandler() {
 		t.Cancel()
 		return "", false, fault.ErrStopped
@@ -224,6 +230,7 @@ func (cp *Checkpoints) claim(ctx context.Context, name string) (text string, fou
 		return "", false, errNameReused
 	case isCursor(c):
 		return "", false, errNameMixed
+	// Without a stored result the Memo's function would run, and no new work may begin after ctx has ended.
 	case !found && ctx.Err() != nil:
 		return "", false, context.Cause(ctx)
 	case !found:
@@ -237,7 +244,8 @@ func (cp *Checkpoints) claim(ctx context.Context, name string) (text string, fou
 	return c.Value, found, nil
 }
 
-// ReleaseUnlessStored undoes [Checkpoints.Claim] if no result was stored, so that the handler can try a failed Memo again.
+// ReleaseUnlessStored undoes [Checkpoints.Claim] if no result was stored, so that the handler can try a failed Memo
+// again.
 func (cp *Checkpoints) ReleaseUnlessStored(name string) {
 	cp.mu.Lock()
 	defer cp.mu.Unlock()
@@ -249,8 +257,10 @@ func (cp *Checkpoints) ReleaseUnlessStored(name string) {
 }
 
 // SaveResult stores text as the result of the Memo name, together with the requests that the Memo's function has made.
-// The first result to be stored wins, so if another attempt was faster, SaveResult returns that attempt's result.
 // memoCtx is the context from [Checkpoints.Enter].
+//
+// The first result to be stored wins. If another attempt has stored a different one, SaveResult returns that result,
+// provided that the function has made no requests in this attempt. Otherwise it cancels the task.
 func (cp *Checkpoints) SaveResult(memoCtx context.Context, name, text string) (string, error) {
 	hasRequests, err := cp.saveResultRequests(cp.call.code.memoOf(memoCtx), name, text)
 	if err != nil {
@@ -276,6 +286,7 @@ func (cp *Checkpoints) SaveResult(memoCtx context.Context, name, text string) (s
 // adoptResult makes this attempt use winner, the result that another attempt has stored for the Memo name, together
 // with the requests that are stored with it. It returns the result's value.
 func (cp *Checkpoints) adoptResult(memoCtx context.Context, name string, winner store.Checkpoint) (string, error) {
+	// The winner's requests may have been stored after this attempt loaded its checkpoints, so they are read again.
 	_, currentShelf, err := cp.read()
 	if err != nil {
 		cp.call.task.Cancel() // The step must not commit without those requests.
@@ -288,8 +299,9 @@ func (cp *Checkpoints) adoptResult(memoCtx context.Context, name string, winner 
 	return winner.Value, nil
 }
 
-// SaveCursor stores text as the cursor name, together with the requests that were made since the previous cursor. It
-// fails with fault.ErrStopped if a later attempt has taken over.
+// SaveCursor stores text as the cursor name, together with the requests that were made since the previous cursor. A
+// save that does not move the cursor stores no requests: see confirmIfUnmoved. If a later attempt has taken over,
+// SaveCursor cancels the task and fails with fault.ErrStopped.
 func (cp *Checkpoints) SaveCursor(ctx context.Context, name, text string) error {
 	cp.semaphore <- struct{}{}
 	defer func() { <-cp.semaphore }()
@@ -316,6 +328,8 @@ func (cp *Checkpoints) SaveCursor(ctx context.Context, name, text string) error 
 		cp.mu.Lock()
 		count := cp.cursorCount + 1
 		cp.mu.Unlock()
+		// The database replaces a cursor only with one of a higher revision. The revision combines the link to the
+		// cursor's requests with a count of the saves.
 		next := store.Checkpoint{Name: name, Revision: bundles.RevisionOf(link, count), Value: text}
 		stored, err := cp.save(next)
 		if err != nil {
@@ -341,9 +355,10 @@ func (cp *Checkpoints) SaveCursor(ctx context.Context, name, text string) error 
 
 // confirmIfUnmoved handles a save that does not move the cursor: the code has read the cursor, and text is its stored
 // value. Such a save lets a retry skip no more work than before, so the requests since the last cursor must not be
-// stored with it. The unchanged cursor is still written, to find out whether this attempt still has the event.
+// stored with it. The unchanged cursor is still written, to find out whether the event's row still exists.
 //
-// It reports whether the save was handled in this way. The caller holds cp.semaphore.
+// It returns false, and leaves the save to the caller, if the cursor moves, if this attempt is superseded, or if the
+// write shows that another attempt has changed the cursor. The caller holds cp.semaphore.
 func (cp *Checkpoints) confirmIfUnmoved(name, text string) (isUnmoved bool, err error) {
 	last, found := cp.LookUp(name)
 	hasSameValue := found && !isResult(last) && last.Value == text
@@ -355,8 +370,8 @@ func (cp *Checkpoints) confirmIfUnmoved(name, text string) (isUnmoved bool, err 
 	return stored == last, err
 }
 
-// save writes c within the limits, and returns the checkpoint that the database has afterwards. That is not c if
-// another attempt's write has won.
+// save writes c, unless that would exceed the event's limits. It returns the checkpoint that the database has
+// afterwards, and records it in memory. That checkpoint is not c if another attempt's write has won.
 func (cp *Checkpoints) save(c store.Checkpoint) (stored store.Checkpoint, err error) {
 	cp.mu.Lock()
 	err = cp.reserve(c.Name, len(c.Value))
@@ -411,8 +426,8 @@ type Cursors interface {
 	Recall(ctx context.Context, name string) (text string, found bool, err error)
 }
 
-// CursorsOf returns the cursors of the handler or workflow step that ctx belongs to. It fails if name is not a valid
-// name for a checkpoint.
+// CursorsOf returns the cursors of the handler or workflow step that ctx belongs to, and loads them on first use. name
+// is the cursor that the caller is about to use, and is only validated.
 func CursorsOf(ctx context.Context, name string) (Cursors, error) {
 	entry, hasEntry := ctx.Value(StepEntryKey{}).(StepEntry)
 	isWorkflowStep := hasEntry && CallOf(ctx).InRun

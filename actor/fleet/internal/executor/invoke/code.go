@@ -73,9 +73,10 @@ func (c *Code) Work() Work {
 	return Work{Definition: t.Scheduled.Definition, ID: t.ID, Kind: kind, Step: c.stepName, Key: c.key, Attempt: c.attempt}
 }
 
-// OwnStarts returns the sequence numbers of the start events that the commit of the job in ctx will remove. own is the
-// job's start, and merged is the duplicate that a unique job has merged, or 0. Both are 0 unless that job is running at
-// the given id.
+// OwnStarts lets a running job enqueue its own id again. It returns the sequence numbers of the start events that the
+// job's commit will remove, so that they do not count as occupying the id. The result own is the job's start, and
+// merged is a duplicate start that a unique job has merged, or 0. Both are 0 unless ctx belongs to a job or handler
+// that is running at the given id.
 func OwnStarts(ctx context.Context, id string) (own, merged int64) {
 	c := CodeOf(ctx)
 	if c == nil {
@@ -96,9 +97,11 @@ func OwnStarts(ctx context.Context, id string) (own, merged int64) {
 // Func is the application's code. It records the effects that it requests in s.
 type Func func(ctx context.Context, s *effects.Step) error
 
-// RunHandler calls do, the handler of the call's event, inside its middleware.
+// RunHandler calls do, the handler of the call's event, inside its middleware. s collects the effects that the handler
+// requests.
 func (c *Call) RunHandler(middleware []Middleware, s *effects.Step, do Func) error {
-	// The attempts of OnFailure are numbered from 1 again. ExhaustedAfter is 0 for any other handler.
+	// s.Attempt counts all attempts of the event, but those of OnFailure are numbered from 1 again. ExhaustedAfter is
+	// the number of attempts before OnFailure, and 0 for any other handler.
 	attempt := s.Attempt - c.Event.ExhaustedAfter
 	c.code = Code{Context: c.Ctx, Call: c, key: s.Event.ID, attempt: attempt, step: s}
 	return c.code.run(middleware, do)
@@ -114,12 +117,14 @@ func (c *Call) RunStep(ctx context.Context, middleware []Middleware, name string
 	if err := code.run(middleware, do); err != nil {
 		return err
 	}
-	return s.Err
+	return s.Err // A request for an effect that has failed also fails the step, even if the code has ignored it.
 }
 
-// run calls do inside its middleware. After a success it merges the attempt's requests with those restored from
-// checkpoints, and logs any warnings.
+// run calls do inside its middleware. If do succeeds, run completes the step's commit, and logs warnings about requests
+// that may be repeated and about fields that could not be stored.
 func (c *Code) run(middleware []Middleware, do Func) error {
+	// callAndDetach clears c.step, so the step is kept here. The ledger records each effect that the code requests, so
+	// that checkpoints can store the requests, and Settle can reconcile them with those of earlier attempts.
 	s := c.step
 	s.Ledger = &c.ledger
 	if err := c.callAndDetach(middleware, do); err != nil {
@@ -148,9 +153,9 @@ func (c *Code) callAndDetach(middleware []Middleware, do Func) error {
 
 var errNoCode = &store.InvalidError{Field: "ctx", Reason: "does not belong to a handler, job or step that runs"}
 
-// Ask calls add with the step of the running code that ctx belongs to, so that add can request effects. If that fails,
-// the error also fails the attempt, even if the code ignores it. An attempt is therefore never committed with some of
-// its effects missing.
+// Ask calls add with the step of the running code that ctx belongs to, so that add can request effects. It fails if ctx
+// belongs to no running code, or if a request is invalid. An invalid request also fails the attempt, even if the code
+// ignores the error. An attempt is therefore never committed with some of its effects missing.
 func Ask(ctx context.Context, add func(*effects.Step)) error {
 	c := CodeOf(ctx)
 	if c == nil {
@@ -168,7 +173,8 @@ func Ask(ctx context.Context, add func(*effects.Step)) error {
 }
 
 // Send adds the event e to the commit of the running code that ctx belongs to, as [Ask] does. p is the process that has
-// built e, once is e's Once key if it has one, and err is the error from building e.
+// built e, and err is the error from building it. Send fails the attempt instead if err is not nil, if the application
+// has given a Once key, or if p uses another store than the running code.
 func Send(ctx context.Context, p *process.Process, e store.Send, onceKey string, err error) error {
 	return Ask(ctx, func(s *effects.Step) {
 		switch {

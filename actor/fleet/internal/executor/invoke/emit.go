@@ -55,15 +55,15 @@ func Emit[T any](ctx context.Context, value T) error {
 		return &engine.Error{Op: "emit", Outcome: engine.NotApplied, Err: err}
 	}
 	// A retry skips the work that its checkpoints (fleet.Memo results and cursors) cover, and so emits only some of the
-	// entries again. Each entry therefore says which part of the work it comes from. from.Suffix adds the current Memo
-	// and cursor position to the key. from.Token is the Memo's token, which replaces the attempt's.
-	from := code.ledger.Emit(code.memoOf(ctx))
-	entry, err := stream.Encode(code.key+from.Suffix, cmp.Or(from.Token, code.streamToken.token()), value)
+	// entries again. Each entry therefore says which part of the work it comes from. source.Suffix adds the current
+	// Memo and cursor position to the key. Inside a Memo, source.Token replaces the attempt's token.
+	source := code.ledger.Emit(code.memoOf(ctx))
+	entry, err := stream.Encode(code.key+source.Suffix, cmp.Or(source.Token, code.streamToken.token()), value)
 	if err != nil {
 		return fault.Permanent(fmt.Errorf("emit: %w", err))
 	}
 	t := code.Call.task
-	t.Process.CheckFields(t.Scheduled.Definition, t.ID, value)
+	t.Process.CheckFields(t.Scheduled.Definition, t.ID, value) // Warn if the encoding has skipped a field.
 	mayWrite := func() bool { return !code.isOver() && t.Host.IsSoleHandler() }
 	a := &stream.Append{Entry: entry, Entitled: mayWrite}
 	if err := code.appendToStream(ctx, a); err != nil {
@@ -73,9 +73,10 @@ func Emit[T any](ctx context.Context, value T) error {
 		}
 		return &engine.Error{Op: "emit", Outcome: outcome, Err: failure.Why(err)}
 	}
-	// The first entry at a cursor position may be a heading, which a retry would emit again under another key. So the
-	// ledger records its digest for the cursor to store.
-	if isFirstAtPosition := from.Opens; isFirstAtPosition {
+	// The first entry at a cursor position may be a heading that the code emits whenever it starts. A retry starts at a
+	// later position, and would emit the heading again under another key. The ledger therefore records the entry's
+	// digest, which is stored with the next cursor.
+	if isFirstAtPosition := source.Opens; isFirstAtPosition {
 		text, _ := json.Marshal(value) // This cannot fail, because stream.Encode has just encoded the value.
 		code.ledger.Opened(bundles.DigestOf(string(text)), code.memoOf(ctx))
 	}
@@ -98,14 +99,16 @@ func (c *Call) TakeBack(voids ...stream.Void) {
 	}
 }
 
-// takeBack appends a retraction for each of voids that readers would still show.
+// takeBack appends a retraction for each key in the stream that voids selects, unless its entries are already
+// retracted.
 func (c *Call) takeBack(ctx context.Context, voids []stream.Void) error {
 	t := c.task
 	shown, err := stream.Shown(ctx, t.Process.Store.Sync(), t.ID, voids)
 	if err != nil {
 		return err
 	}
-	// The attempts of the steps have returned and may no longer write, so a new Code writes the retractions.
+	// The attempts of the steps have returned and may no longer write, so a new Code writes the retractions. Its empty
+	// step only makes it count as running.
 	writer := &Code{Context: ctx, Call: c, step: new(effects.Step)}
 	entitled := func() bool { return ctx.Err() == nil && t.Host.IsSoleHandler() }
 	for _, key := range shown {
@@ -133,7 +136,8 @@ func (c *Call) sharedEmitter() *emitter {
 			semaphore: make(chan struct{}, 1),
 			Writer:    stream.Writer{Store: p.Store, Hub: &p.Streams, Event: *c.Event, Parent: c.ChosenBy},
 		}
-		// Nothing can have been emitted before the first attempt of an execution that was never stored.
+		// Nothing can have been emitted before the first attempt of an execution that was never stored. The writer can
+		// then skip reading the end of the stream.
 		if c.IsNewExecution && c.Event.Attempts == 0 {
 			created.ExpectEmpty()
 		}
@@ -147,7 +151,7 @@ func (c *Call) sharedEmitter() *emitter {
 func (c *Code) appendToStream(ctx context.Context, a *stream.Append) error {
 	t := c.Call.task
 	e := c.Call.sharedEmitter()
-	t.emitter.Store(e)
+	t.emitter.Store(e) // SubmitHandled needs the end of the stream after the call has ended.
 	select {
 	case e.semaphore <- struct{}{}:
 		defer func() { <-e.semaphore }()
@@ -160,6 +164,7 @@ func (c *Code) appendToStream(ctx context.Context, a *stream.Append) error {
 	}
 	for pauses := retry.Pauses(); err != nil; err = e.Try(ctx, a) {
 		switch {
+		// Try also returns ErrSuperseded if this attempt has merely ended. That is no reason to cancel the task.
 		case errors.Is(err, stream.ErrSuperseded) && c.isOver():
 			return cmp.Or(context.Cause(c), fault.ErrStopped)
 		// The event is handled elsewhere, or was removed.
@@ -181,15 +186,16 @@ func (c *Code) appendToStream(ctx context.Context, a *stream.Append) error {
 
 // SubmitHandled sends c, the commit of the task's handlers, without waiting for it.
 //
-// If the handlers have emitted, c is made to fail if another attempt has emitted since. Readers take the last attempt
-// in a stream for the one that counts, and this commit would cut that attempt short.
+// If the handlers have written to the stream, c gets the condition that the stream still ends where they left it.
+// Readers assume that the last attempt in a stream is the one that commits. Without the condition, c could succeed
+// after a later attempt has begun to emit, and readers would be left with that attempt's incomplete entries.
 func (t *Task) SubmitHandled(c *store.Commit) {
 	hidden.Of(c).StreamEnd = t.knownStreamEnd()
 	t.Submitted = t.submit(c)
 }
 
-// knownStreamEnd returns the place behind the last entry of the stream, as the task's handlers have left it. It returns
-// 0 if they have not emitted, or if the place is not known.
+// knownStreamEnd returns the position after the last entry of the stream, as the task's handlers have left it. It
+// returns 0 if they have not emitted, or if the position is not known.
 func (t *Task) knownStreamEnd() int64 {
 	e := t.emitter.Load()
 	if e == nil {
@@ -205,9 +211,11 @@ func (t *Task) knownStreamEnd() int64 {
 	}
 }
 
-// AwaitHandled waits for the commit that [Task.SubmitHandled] has sent, and retries it as [Task.Commit] does. If the
-// commit was refused and another attempt may have emitted, it returns a conflict, so that the refusal does not count as
-// a failure of the event.
+// AwaitHandled waits for the commit that [Task.SubmitHandled] has sent, and retries it as [Task.Commit] does.
+//
+// If the handlers have emitted, a refusal may come from the commit's condition on the end of the stream. Unless a read
+// of the stream rules that out, AwaitHandled returns a conflict instead, which does not count as a failure of the
+// event.
 func (t *Task) AwaitHandled(c *store.Commit) (store.Committed, error) {
 	e := t.emitter.Load()
 	streamEnd := hidden.Of(c).StreamEnd

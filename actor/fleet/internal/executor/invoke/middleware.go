@@ -36,7 +36,9 @@ type middlewareCall struct {
 	nextErr  error          // the result of next
 }
 
-// callMiddleware calls the first middleware, with a next function that calls the remaining ones and then do.
+// callMiddleware calls the first middleware, with a next function that calls the remaining ones and then do. It fails
+// if the middleware does not call next. If the middleware returns while next is still running on another goroutine,
+// callMiddleware waits for next.
 func (c *Code) callMiddleware(ctx context.Context, middleware []Middleware, do Func) (err error) {
 	m := &middlewareCall{code: c, inner: middleware[1:], do: do}
 	m.nextDone.Add(1)
@@ -47,7 +49,8 @@ func (c *Code) callMiddleware(ctx context.Context, middleware []Middleware, do F
 			return
 		}
 		m.nextDone.Wait()
-		// A middleware may replace the code's error, but it can neither hide a failure nor turn a wait into one.
+		// A middleware may replace the code's error with its own, with two exceptions. It cannot turn an error into a
+		// success. Nor can it replace an error that only makes the event wait, which would then count as a failure.
 		if err == nil || makesEventWait(m.nextErr) {
 			err = m.nextErr
 		}
@@ -61,7 +64,8 @@ func makesEventWait(err error) bool {
 	return err != nil && (fault.IsUnreachable(err) || errors.Is(err, record.ErrUnhandled))
 }
 
-// next is the function that the middleware receives. It calls the next middleware, or else the application's code.
+// next is the function that the middleware receives. It calls the next middleware, or else the application's code, and
+// turns a panic into an error. It fails if it is called twice or too late, or if ctx does not belong to the attempt.
 func (m *middlewareCall) next(ctx context.Context) error {
 	wasUsed := m.nextUsed.Swap(true)
 	if wasUsed {
@@ -82,10 +86,12 @@ func (m *middlewareCall) next(ctx context.Context) error {
 	return m.nextErr
 }
 
-// callInnermost calls the application's code inside all of its middleware. If the middleware has changed the fleet's
-// values in ctx, the events that the code sends carry the new values. If the code has requested an effect that could
-// not be added to its step, that error is returned, so that the middleware sees it.
+// callInnermost calls the application's code with ctx, the context that the last middleware has passed to next. If the
+// code returns nil although one of its requests for an effect has failed, callInnermost returns that request's error,
+// so that the middleware sees it.
 func (c *Code) callInnermost(ctx context.Context, do Func) error {
+	// The events that the code sends inherit the fleet's values from the step's event. If the middleware has changed
+	// the values in ctx, they are therefore copied to that event. Invalid values fail the attempt.
 	originalValues, _ := process.ValuesIn(c)
 	values, valuesErr := process.ValuesIn(ctx)
 	if valuesErr != nil || values != originalValues {

@@ -20,10 +20,10 @@ import (
 const persistTimeout = 2 * time.Minute
 
 // Persist calls write, and retries it while the database rejects it for a temporary reason of its own, such as a full
-// disk. It gives up after persistTimeout, or when the task is no longer entitled to its execution, and returns the last
-// error.
+// disk. It gives up after persistTimeout, or when the task is cancelled or has lost its execution, and returns the last
+// error. The write of a direct call is tried only once.
 func (t *Task) Persist(write func() error) error {
-	t.isWriting.Store(true)
+	t.isWriting.Store(true) // RunsCode must not mistake a slow write for a handler that hangs.
 	defer t.isWriting.Store(false)
 	err := write()
 	// A direct call is not retried, because it delays the sends that are queued behind it.
@@ -33,7 +33,7 @@ func (t *Task) Persist(write func() error) error {
 	t.Host.Unreachable(err)
 	ctx, cancel := context.WithTimeout(t.Ctx, persistTimeout)
 	defer cancel()
-	t.stopRetrying.Store(&cancel)
+	t.stopRetrying.Store(&cancel) // Cancel uses this to interrupt the pause below.
 	pauses := retry.Pauses()
 	for isTemporary(err) && t.Host.IsSoleHandler() {
 		if hasSlept := retry.Sleep(ctx, pauses.NextBackOff()); !hasSlept {
@@ -65,8 +65,8 @@ func (t *Task) submit(c *store.Commit) *actor.CommitFuture {
 	return t.Process.Store.Commit(t.Ctx, c)
 }
 
-// await waits for the commit c, and resends it as [Task.Persist] decides. sent is the future of the first try, or nil
-// if c has not been sent yet.
+// await waits for the commit c, and resends it as [Task.Persist] decides. The parameter sent is the future of the first
+// try. If it is nil, await sends c first.
 func (t *Task) await(sent *actor.CommitFuture, c *store.Commit) (committed store.Committed, err error) {
 	err = t.Persist(func() (err error) {
 		if sent == nil {

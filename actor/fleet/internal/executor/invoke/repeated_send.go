@@ -10,10 +10,11 @@ import (
 // again. That is usually a mistake, so this file warns of it.
 
 // NoteSend records that the code that ctx belongs to has sent an event to definition, outside its commit and without a
-// Once key. It does nothing if ctx belongs to no such code.
+// Once key. callAndWarnOfSends warns if that code then fails. NoteSend does nothing if ctx belongs to no such code, or
+// to the function of a Memo, which a retry skips once its result is stored.
 func NoteSend(ctx context.Context, definition string) {
 	c := CodeOf(ctx)
-	if c == nil || c.memoOf(ctx) != nil { // A retry skips the function of a Memo.
+	if c == nil || c.memoOf(ctx) != nil {
 		return
 	}
 	c.sentTo.Store(new(definition))
@@ -21,7 +22,7 @@ func NoteSend(ctx context.Context, definition string) {
 
 // callAndWarnOfSends calls the application's code, and warns if the code fails after a send that [NoteSend] has
 // recorded. It does not warn of a middleware's sends, or if the code asks to run again, because such sends are meant to
-// be repeated. Nor does it warn after a rejection.
+// be repeated. Nor does it warn if the code returns fleet.Reject, because a rejected event is not retried.
 func (c *Code) callAndWarnOfSends(ctx context.Context, do Func) (err error) {
 	c.sentTo.Store(nil)   // Forget the sends of the middleware.
 	err = fault.ErrExited // This error stays if the code panics or calls runtime.Goexit.

@@ -89,13 +89,16 @@ func newStepCursors(code *Code, entry StepEntry) (*stepCursors, error) {
 		c.earlierRequests[name] = items
 		all = append(all, items...)
 	}
+	// Before any cursor is used, the ledger must know all requests that earlier attempts have stored, and how often
+	// their cursors have moved.
 	pastPages := int(c.cursorCount - firstPage)
 	code.ledger.Track(all, pastPages)
 	return c, nil
 }
 
-// OpenPage returns the number of a step's current page, which is the work that no cursor covers yet. kept is the result
-// of [StepEntry.Kept].
+// OpenPage returns the number of a step's current page, which is the work that no cursor covers yet. That number is the
+// highest count of any cursor. The parameter kept holds the cursors' encoded requests, as [StepEntry.Kept] returns
+// them.
 func OpenPage(kept json.RawMessage) int64 {
 	var cursors map[string]cursorRequests
 	_ = json.Unmarshal(kept, &cursors) // Release 0.4 stores nothing here, which means the first page.
@@ -120,11 +123,13 @@ func (c *stepCursors) Recall(ctx context.Context, name string) (text string, fou
 	c.semaphore <- struct{}{}
 	defer func() { <-c.semaphore }()
 	ledger, memo := &c.code.ledger, c.code.memoOf(ctx)
+	// Each save replaces all requests that are stored with the cursor, so it must include the restored ones.
 	isFirstUse := ledger.Recall(name, c.earlierRequests[name], memo)
 	if isFirstUse {
 		c.requests[name] = c.earlierRequests[name]
 	}
 	c.recalled[name] = true
+	// The latest value of an oversized cursor is only in memory.
 	text, found = c.oversized[name]
 	if !found {
 		text, found = c.entry.Cursor(name)
@@ -138,8 +143,8 @@ func (c *stepCursors) Recall(ctx context.Context, name string) (text string, fou
 	return text, found, nil
 }
 
-// SaveCursor stores text as the cursor name, together with all requests that the cursor covers. If those are too large,
-// it warns, and from then on keeps that cursor only in memory.
+// SaveCursor stores text as the cursor name, together with the requests of all the work that the cursor lets a retry
+// skip. If those requests are too large, it warns, and from then on keeps that cursor only in memory.
 func (c *stepCursors) SaveCursor(ctx context.Context, name, text string) error {
 	c.semaphore <- struct{}{}
 	defer func() { <-c.semaphore }()
@@ -157,7 +162,7 @@ func (c *stepCursors) SaveCursor(ctx context.Context, name, text string) error {
 		return fault.Permanent(err)
 	}
 	c.requests[name] = append(c.requests[name], page...)
-	ledger.Stored(name)
+	ledger.Stored(name) // c.requests has the page now, so the ledger leaves it out of the next one.
 	if _, isOversized := c.oversized[name]; isOversized {
 		c.oversized[name] = text
 		return nil
@@ -187,8 +192,8 @@ func (c *stepCursors) storeUnlessOversized(name, text string, memo *asked.Memo) 
 	maxBytes := min(maxStepRequestBytes, hidden.Of(t.Process.Store.Sync()).MaxState()/4)
 	hasRequests := len(c.requests[name]) > 0
 	if hasRequests && len(encoded) > maxBytes {
-		// This is no reason to fail the step, which may well succeed. If it does not, the retry resumes from the last
-		// stored cursor, which still matches its stored requests.
+		// The step is not failed, because it may well succeed without the cursor. If it fails later, the retry resumes
+		// from the last stored cursor, which still matches its stored requests.
 		t.Process.Log.Warn("fleet: a step has requested more effects than its cursor can store, so a retry would resume from an earlier cursor; use several steps, or a job",
 			"definition", t.Scheduled.Definition, "execution", t.ID, "step", c.code.stepName, "cursor", name)
 		c.oversized[name] = text
@@ -205,8 +210,9 @@ func (c *stepCursors) storeUnlessOversized(name, text string, memo *asked.Memo) 
 	return nil
 }
 
-// isUnmoved reports whether the code has read the cursor name, and text is its stored value. Saving such a cursor lets
-// a retry skip no more work than before, so it must not cover any new requests.
+// isUnmoved reports whether saving text would leave the cursor name where it is: the code has read the cursor, text is
+// its stored value, and the cursor is not oversized, in which case the stored value would be out of date. Such a save
+// lets a retry skip no more work than before, so no new requests may be stored with it.
 func (c *stepCursors) isUnmoved(name, text string) bool {
 	storedText, found := c.entry.Cursor(name)
 	_, isOversized := c.oversized[name]
@@ -214,7 +220,8 @@ func (c *stepCursors) isUnmoved(name, text string) bool {
 	return c.recalled[name] && !isOversized && hasSameValue
 }
 
-// storedWith returns what c.stored becomes once the cursor name is saved, both as a map and encoded.
+// storedWith returns a copy of c.stored in which the cursor name has its current requests and the count c.cursorCount.
+// It returns the copy both as a map and encoded. c.stored is not changed, because the save may still fail.
 func (c *stepCursors) storedWith(name string) (map[string]cursorRequests, json.RawMessage, error) {
 	own := cursorRequests{Count: c.cursorCount}
 	if items := c.requests[name]; len(items) > 0 {

@@ -37,11 +37,11 @@ type Env struct {
 
 // Host is what a task needs from the worker that runs it.
 type Host interface {
-	// MayStart reports whether a new handler may start now: the task is not cancelled, and its lease, lock and permits are
-	// valid.
+	// MayStart reports whether a new handler may start now: the task is not cancelled, and its lease, lock and permits
+	// are valid.
 	MayStart() bool
-	// IsSoleHandler reports whether a handler that is already running is still the only one of its execution. Unlike MayStart,
-	// it stays true after the slot has been handed over to another process.
+	// IsSoleHandler reports whether a handler that is already running is still the only one of its execution. Unlike
+	// MayStart, it stays true after the slot has been handed over to another process.
 	IsSoleHandler() bool
 	// Stuck frees the task's worker if the call is still running, and reports whether it did.
 	Stuck(*Call) bool
@@ -49,8 +49,8 @@ type Host interface {
 	Yield(size int)
 	// Resume waits for a worker, and reports whether the application's code may run again.
 	Resume() bool
-	// Fork waits until the CPU has room for code that runs in parallel with other code of the task. Call join when that code
-	// has returned. Fork fails if ctx ends meanwhile, or if the process may start no more code.
+	// Fork waits until the CPU has room for code that runs in parallel with other code of the task. Call join when that
+	// code has returned. Fork fails if ctx ends meanwhile, or if the process may start no more code.
 	Fork(ctx context.Context) (join func(), ok bool)
 	// Unreachable logs that a request to the database has failed.
 	Unreachable(error)
@@ -111,9 +111,8 @@ func (t *Task) Cancel() {
 // Cancelled reports whether Cancel was called.
 func (t *Task) Cancelled() bool { return t.cancelled.Load() }
 
-// Running returns the event of the running call and the running note for the event's row, or nil. The note says since
-// when and in which process the handler runs, and whether it ignores its timeout. Executors use Running to implement
-// attempt.Executor.
+// Running returns the event of the running call, or nil, and a note for the event's row that operators can read. The
+// note says since when and in which process the handler runs. Executors use Running to implement attempt.Executor.
 func (t *Task) Running() (event *store.InboxEntry, note string) {
 	c := t.call.Load()
 	if c == nil {
@@ -124,6 +123,7 @@ func (t *Task) Running() (event *store.InboxEntry, note string) {
 	if c.isHung.Load() {
 		return c.Event, inboxrow.Hung(note)
 	}
+	// Vouched adds that the handler is not hung. That statement expires unless it is renewed, as after a crash.
 	return c.Event, inboxrow.Vouched(note, time.Now())
 }
 

@@ -343,11 +343,11 @@ func (c *Core) dropUnlistedGuests(firstRead int64) {
 	})
 }
 
-// holdAfterSharedTask settles a finished task from the shared queue, which may have lost its event to another process.
+// concludeSharedTask settles a finished task from the shared queue, which may have lost its event to another process.
 // If the task never began its handler, its definition gets its turn back. The result is the hold for the task's event.
 // That is the hold that the task reported, except that Locked becomes RunningElsewhere, because the lock's holder is
 // running the event.
-func (c *Core) holdAfterSharedTask(t *Task, reported HoldReason) HoldReason {
+func (c *Core) concludeSharedTask(t *Task, reported HoldReason) HoldReason {
 	hasBegunHandler := !t.began.IsZero()
 	if !hasBegunHandler {
 		c.returnTurn(t.Slot.def, t.level)

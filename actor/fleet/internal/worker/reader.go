@@ -83,6 +83,9 @@ const slotsDebounce = 50 * time.Millisecond
 
 // listenToSlots listens for notifications on the topics of the slots that this process owns. It returns when listening
 // ends, or with errSlotsChanged when those topics have changed.
+//
+// A send normally notifies only the topic of its slot. All processes are notified by SendTx on PostgreSQL, a replay,
+// pg_notify, a commit for more than 16 slots, and any send on SQLite without the folder of topics.
 func (w *worker) listenToSlots(ctx context.Context, notifier engine.Notifier) error {
 	topics := w.ownedTopics()
 	ctx, stop := context.WithCancel(enginectx.WithTopics(ctx, topics))

@@ -257,7 +257,7 @@ func (t *task) Failed(e *store.InboxEntry, f attempt.Failure) {
 		if t.w.env.News.IsNews("unreadable/" + name) {
 			t.w.process.Log.Error("fleet: an execution cannot be read, so its events wait", "definition", name, "execution", t.invoker.ID, "error", f.Text)
 		}
-	case attempt.Retry, attempt.Permanent, attempt.Declined:
+	case attempt.Retry, attempt.Permanent, attempt.FallbackRefused:
 		t.reportFailedAttempt(e, f)
 	}
 }

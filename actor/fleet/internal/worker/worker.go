@@ -136,6 +136,7 @@ func newWorker(ctx context.Context, p *process.Process, leases *coordination.Pro
 // abandoned. It returns the cause of ctx, or the error that prevented it from continuing.
 func Run(ctx context.Context, p *process.Process, leases *coordination.Provider, cfg Config, definitions map[string]*Definition) (err error) {
 	slots := make(map[*Definition]*coordination.Slots)
+	// With more processes than slots, a slot is split among several. Splitting or merging takes up to three seconds.
 	options := coordination.SlotsOptions{Lease: cfg.Lease, Split: true}
 	for name, d := range definitions {
 		slots[d], err = leases.Slots(record.SlotsOf(name), store.Slots, options)

@@ -22,7 +22,7 @@ func (ex *Executor) Classify(e *store.InboxEntry, err error) attempt.Failure {
 	switch {
 	// OnFailure has declined the event, so it is parked with the error of its original handler.
 	case errors.Is(err, ErrDeclined):
-		f.Kind = attempt.Declined
+		f.Kind = attempt.FallbackRefused
 		f.Err = errors.New(originalError)
 		f.Text = originalError
 		if stack := lifecycle.StackOf(e); stack != "" {

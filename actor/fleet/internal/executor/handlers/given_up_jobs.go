@@ -50,7 +50,7 @@ func (ex *Executor) failGivenUpJob(e *store.InboxEntry, v lifecycle.Verdict, err
 	switch {
 	// OnFailure has declined the job, and f.Err is the job's own error. A job without OnFailure gets here too, through
 	// decliningOnFailure, if it was marked as exhausted after a refused commit or a crash.
-	case f.Kind == attempt.Declined:
+	case f.Kind == attempt.FallbackRefused:
 		return ex.endJobAsFailed(e, f.Err)
 	// Either OnFailure has yet to run, or it has failed itself. In the second case the event is parked in the end,
 	// because an operator has to look at what OnFailure has left half done.

@@ -15,13 +15,13 @@ type FailureKind uint8
 
 // The kinds of failure.
 const (
-	Retry       FailureKind = iota // counts as an attempt, and the event is retried if it has attempts left
-	Permanent                      // counts as the event's last attempt
-	Snooze                         // the handler asked to be called again later; does not count as an attempt
-	Unhandled                      // this program cannot handle the event, so it is delegated
-	Unreadable                     // the execution cannot be decoded; the event waits, and is never parked
-	Unreachable                    // the database did not answer; nothing is stored
-	Declined                       // the fallback handler refused the event, which is parked as if it had none
+	Retry           FailureKind = iota // counts as an attempt, and the event is retried if it has attempts left
+	Permanent                          // counts as the event's last attempt
+	Snooze                             // the handler asked to be called again later; does not count as an attempt
+	Unhandled                          // this program cannot handle the event, so it is delegated
+	Unreadable                         // the execution cannot be decoded; the event waits, and is never parked
+	Unreachable                        // the database did not answer; nothing is stored
+	FallbackRefused                    // the fallback handler refused the event, which is parked as if it had none
 )
 
 // Policy holds the options of a handler, a publisher or a workflow's step.
@@ -90,7 +90,7 @@ func (f Failure) NextRow(e store.InboxEntry, now time.Time, random float64) stor
 		if e.Attempts < 1 {
 			e.Attempts = 1 // One attempt is counted, so that operators see the event as failing.
 		}
-	case Declined:
+	case FallbackRefused:
 		e.Parked = true
 		e.ExhaustedAfter, e.ExhaustedBy = 0, "" // The event is parked as if it had never gone to its fallback.
 	default:

@@ -32,7 +32,7 @@ func (w *world) fallbackOf(e *store.InboxEntry) fallback {
 func (w *world) checkParked(e *store.InboxEntry, f attempt.Failure) {
 	switch {
 	case !e.Parked, !f.HasFallback:
-	case f.Kind == attempt.Declined:
+	case f.Kind == attempt.FallbackRefused:
 		w.seen["declined"]++
 	case e.ExhaustedAfter == 0:
 		w.fail("#%d is parked before its fallback has run", e.Seq)

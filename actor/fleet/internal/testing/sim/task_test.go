@@ -289,7 +289,7 @@ func (t *task) Classify(e *store.InboxEntry, err error) attempt.Failure {
 	case errCheckpoint:
 		f.Kind = attempt.Unreachable
 	case errDeclined:
-		f.Kind = attempt.Declined
+		f.Kind = attempt.FallbackRefused
 	case errUnhandled:
 		f.Kind = attempt.Unhandled
 	case errSnooze:

@@ -94,7 +94,8 @@ func (c *Core) choosePoolToWaitAt(g *gate, lacking []*pool) *pool {
 		return bottleneck
 	}
 	// The cheapest permit has the shortest interval, which is 0 for a concurrency limit. Among equal intervals, the
-	// last pool should win, because it is shared most widely. MinFunc returns the first, so the order is reversed.
+	// most widely shared limit should win. That is the last one, because lacking is in the order of [Needs]. MinFunc
+	// returns the first, so the order is reversed.
 	slices.Reverse(lacking)
 	return slices.MinFunc(lacking, func(a, b *pool) int { return cmp.Compare(a.interval, b.interval) })
 }

@@ -24,7 +24,7 @@ import (
 const MaxLimits = 8
 
 // Needs lists the limits that apply to an event. Any two limits are always in the same order, so that processes do not
-// wait for each other in a circle. Rates come last.
+// wait for each other in a circle. Rates come last, and otherwise a more widely shared limit comes later.
 //
 // Events that are cancelled with a job or another reusable execution need no permit, unless their slot moves to another
 // process at that moment.

@@ -236,8 +236,8 @@ func (t *task) TellOwner(removedSeqs []int64) {
 	t.w.process.SendUrgent(t.w.ctx, t.def.Name, t.invoker.ID, record.WakeKind, wake)
 }
 
-// Unreachable logs that a database request has failed, unless that was logged recently.
-func (t *task) Unreachable(err error) {
+// LogUnreachable logs that a database request has failed, unless that was logged recently.
+func (t *task) LogUnreachable(err error) {
 	if t.w.env.News.IsNews("database") {
 		t.w.process.Log.Warn("fleet: a database request failed; the affected events wait until the database answers again", "execution", t.invoker.ID, "error", err)
 	}

@@ -233,10 +233,10 @@ func checkRequests(s *store.Store, items []asked.Item) error {
 	return hidden.Of(s).Check(labels, sends)
 }
 
-// warnOfGuesses warns of requests that this attempt has made although a checkpoint has restored a matching one from an
+// warnOfAmbiguousRepeats warns of requests that this attempt has made although a checkpoint has restored a match from an
 // earlier attempt. The ledger has to guess whether the code meant one effect or two. It applies those in
 // account.Repeated once, and account.Doubted as a separate effect.
-func (c *Code) warnOfGuesses(account asked.Account) {
+func (c *Code) warnOfAmbiguousRepeats(account asked.Account) {
 	t := c.Call.task
 	warn := func(text string, r *asked.Request) {
 		t.Process.Log.Warn(text, "definition", t.Scheduled.Definition, "execution", t.ID, "request", r.Describe())

@@ -171,7 +171,7 @@ func (cp *Checkpoints) retryRequest(try func() error) error {
 		case err == nil, attempt.Refused(err):
 			return err
 		default:
-			cp.call.task.Host.Unreachable(err)
+			cp.call.task.Host.LogUnreachable(err)
 			if !retry.Sleep(cp.call.Ctx, pauses.NextBackOff()) {
 				return fault.Unreachable(err)
 			}

@@ -120,18 +120,18 @@ func (c *Call) RunStep(ctx context.Context, middleware []Middleware, name string
 	return s.Err // A request for an effect that has failed also fails the step, even if the code has ignored it.
 }
 
-// run calls do inside its middleware. If do succeeds, run completes the step's commit, and logs warnings about requests
-// that may be repeated and about fields that could not be stored.
+// run calls do inside its middleware. If do succeeds, run merges the effects that it has requested with those that
+// checkpoints have restored from earlier attempts. It warns if both contain a similar effect, and if a field of a value
+// could not be stored.
 func (c *Code) run(middleware []Middleware, do Func) error {
-	// callAndDetach clears c.step, so the step is kept here. The ledger records each effect that the code requests, so
-	// that checkpoints can store the requests, and Settle can reconcile them with those of earlier attempts.
-	s := c.step
+	s := c.step // callAndDetach clears c.step.
+	// The ledger records each effect that the code requests, so that checkpoints can store it and Settle can merge it.
 	s.Ledger = &c.ledger
 	if err := c.callAndDetach(middleware, do); err != nil {
 		return err
 	}
-	account := s.Settle()
-	c.warnOfGuesses(account)
+	merged := s.Settle()
+	c.warnOfAmbiguousRepeats(merged)
 	t := c.Call.task
 	t.Process.WarnOfSkippedField(t.Scheduled.Definition, t.ID, s.SkippedField)
 	return nil

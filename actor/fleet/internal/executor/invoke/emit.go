@@ -176,7 +176,7 @@ func (c *Code) appendToStream(ctx context.Context, a *stream.Append) error {
 		case attempt.Refused(err), errors.Is(err, store.ErrClosed):
 			return err
 		}
-		t.Host.Unreachable(err)
+		t.Host.LogUnreachable(err)
 		if !retry.Sleep(ctx, pauses.NextBackOff()) {
 			return fault.Unreachable(failure.WithEnd(ctx, err))
 		}

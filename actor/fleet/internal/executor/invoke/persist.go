@@ -30,7 +30,7 @@ func (t *Task) Persist(write func() error) error {
 	if !isTemporary(err) || t.isDirect() {
 		return err
 	}
-	t.Host.Unreachable(err)
+	t.Host.LogUnreachable(err)
 	ctx, cancel := context.WithTimeout(t.Ctx, persistTimeout)
 	defer cancel()
 	t.stopRetrying.Store(&cancel) // Cancel uses this to interrupt the pause below.

@@ -52,8 +52,8 @@ type Host interface {
 	// Fork waits until the CPU has room for code that runs in parallel with other code of the task. Call join when that
 	// code has returned. Fork fails if ctx ends meanwhile, or if the process may start no more code.
 	Fork(ctx context.Context) (join func(), ok bool)
-	// Unreachable logs that a request to the database has failed.
-	Unreachable(error)
+	// LogUnreachable logs that a request to the database has failed.
+	LogUnreachable(error)
 	// Watch returns the events that wait behind the task's own, and arranges for ring to be called when more arrive.
 	// ring must not block. See [sched.Core.Watch].
 	Watch(ring func()) sched.PendingEvents

@@ -57,8 +57,8 @@ func (t *runTurn) Overtakes(e turn.Event) (bool, error) {
 	return earlier != nil, fault.Unreachable(err)
 }
 
-// Return implements [turn.Inbox]. It rebuilds the event from the message's journal entry, and adds it to the next
-// commit.
+// Return implements [turn.Inbox]. It puts a message that the run has stored, but will not receive, back into the inbox.
+// It rebuilds the event from the message's journal entry, and adds it to the next commit.
 func (t *runTurn) Return(message *runlog.Entry) {
 	data, err := record.Pack(message.Value)
 	t.pending.Check(fault.Permanent(err))
@@ -66,7 +66,8 @@ func (t *runTurn) Return(message *runlog.Entry) {
 	send := store.Send{DefinitionID: t.executor.def.Name, ExecutionID: t.executor.id, At: inboxrow.UrgentAt}
 	arrived := time.UnixMicro(message.Began).UTC()
 	send.Event = store.Event{ID: message.Event, Kind: message.Name, Data: data, CreatedTime: arrived}
-	// A program that has not declared this question has stored it as a message. The mark keeps that from recurring.
+	// If this program knows the event's kind as a question, which is a call that the run answers, then a program
+	// without that declaration has mistaken it for a message. The mark keeps such a program from doing so again.
 	if t.executor.process.Questions.Has(t.executor.def.Name, message.Name) {
 		record.MarkQuestion(&send.Event)
 	}

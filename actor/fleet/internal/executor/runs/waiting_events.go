@@ -72,14 +72,14 @@ func (t *runTurn) handleFailedRead(look turn.Look, err error) error {
 	if look == turn.Search {
 		return fault.Unreachable(err)
 	}
-	t.executor.host.Unreachable(err)
+	t.executor.host.LogUnreachable(err)
 	t.nextPoll = time.Now().Add(pollInterval)
 	return nil
 }
 
 // findLater returns the sequence numbers of the run's due events, possibly with duplicates: those that the scheduler
-// knows, and those from the database if look or the poll interval calls for a query. isComplete is true if that query
-// has shown that there are no others.
+// knows, and those from the database if the [turn.Look] or the poll interval calls for a query. isComplete is true if
+// that query has shown that there are no others.
 //
 // It also sets up what Arrived returns: it asks the scheduler to ring t.bell for the next event, and sets t.nextPoll.
 func (t *runTurn) findLater(look turn.Look) (seqs []int64, isComplete bool, err error) {
@@ -90,14 +90,15 @@ func (t *runTurn) findLater(look turn.Look) (seqs []int64, isComplete bool, err 
 	known := t.executor.host.Watch(func() { bell.Ring(t.bell) })
 	// A glance relies on the scheduler. It reads the database only if the scheduler does not get the run's events, and
 	// then at most once per pollInterval.
-	mustPoll := !known.Watched
-	if look != turn.Glance || mustPoll && t.isPollDue() {
+	callerWantsQuery := look != turn.Glance
+	reliesOnPolling := !known.Watched
+	if callerWantsQuery || (reliesOnPolling && t.isPollDue()) {
 		t.lastPoll = time.Now()
 		searchesBacklog := look == turn.Search
 		seqs, isComplete, err = t.executor.inbox.Later(t.executor.ctx, known.UpTo, searchesBacklog)
 	}
 	t.nextPoll = known.Next
-	if mustPoll {
+	if reliesOnPolling {
 		t.nextPoll = t.lastPoll.Add(pollInterval)
 	}
 	return append(known.Due, seqs...), isComplete, err

@@ -83,7 +83,7 @@ func HasStarted(x *store.Execution) bool { return x.Version > 0 && unstartedAt.O
 // IsPlaceholder reports whether an execution was made without a first event, and [Begin] has not followed.
 func IsPlaceholder(x *store.Execution) bool { return unstartedAt.In(x) }
 
-// KeepUnstarted prepares an execution for a commit that handles no event.
+// KeepUnstarted prepares an execution for a commit that stores no handler's step.
 func KeepUnstarted(x *store.Execution) {
 	if !HasStarted(x) {
 		unstartedAt.Set(x, x.Version+1)

@@ -50,8 +50,8 @@ type Host interface {
 	// Cancelled reports whether the process has cancelled the task. An error of the handler then does not count as a
 	// failure.
 	Cancelled() bool
-	// Unreachable reports a failed database request to operators.
-	Unreachable(error)
+	// LogUnreachable reports a failed database request to operators.
+	LogUnreachable(error)
 	// Failed reports a stored failure to operators. next is the event's updated row.
 	Failed(next *store.InboxEntry, f Failure)
 }
@@ -508,7 +508,7 @@ func (a *Attempt) holdAfterRequestError(err error) {
 		a.result.Hold = sched.Conflict
 	} else {
 		a.result.Hold = sched.DatabaseUnavailable
-		a.Host.Unreachable(err)
+		a.Host.LogUnreachable(err)
 	}
 }
 

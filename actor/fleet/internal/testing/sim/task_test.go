@@ -103,10 +103,10 @@ func (t *task) write(rows []row, apply func(*database) error) error {
 	})
 }
 
-func (t *task) Now() time.Time    { return t.p.clock() }
-func (t *task) Random() float64   { return t.w.rand.Float64() }
-func (t *task) Cancelled() bool   { return t.cancelled }
-func (t *task) Unreachable(error) {}
+func (t *task) Now() time.Time       { return t.p.clock() }
+func (t *task) Random() float64      { return t.w.rand.Float64() }
+func (t *task) Cancelled() bool      { return t.cancelled }
+func (t *task) LogUnreachable(error) {}
 
 func (t *task) Inbox(q store.InboxQuery) ([]store.InboxEntry, error) { return t.conn().Inbox(q) }
 

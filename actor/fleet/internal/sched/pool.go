@@ -116,9 +116,6 @@ func (p *pool) isTotalConcurrency() bool { return p.isConcurrencyLimit() && p.is
 // schedulePoolUpdate makes Flush call updatePool for p before it picks the next mailbox.
 func (c *Core) schedulePoolUpdate(p *pool) { c.poolDeadlines.set(p, c.now) }
 
-// hasPlannedUpdate reports whether p is in Core.poolDeadlines.
-func (p *pool) hasPlannedUpdate() bool { return p.hasDeadline() }
-
 // free returns the number of permits that can be used now and are not reserved. Woken heads may have a claim to some of
 // them.
 func (p *pool) free(now time.Time) int { return max(0, p.unused(now)-len(p.reserved)) }
@@ -236,7 +233,7 @@ func (c *Core) returnPermits(t *Task, calls int) {
 		// The pool is updated now if a head or another process may want the permits, or if it is secondary and thus
 		// keeps no stock. Otherwise its planned update is early enough, if it has one.
 		mayBeWanted := p.waiters.len() > 0 || p.contended
-		if mayBeWanted || p.isSecondary || !p.hasPlannedUpdate() {
+		if mayBeWanted || p.isSecondary || !p.hasDeadline() {
 			c.schedulePoolUpdate(p)
 		}
 	}
@@ -289,7 +286,7 @@ func (c *Core) updatePool(p *pool) {
 	}
 	c.updateNextUp(p)
 	// The answer to a request brings another update, and the calls above may have scheduled one too.
-	if p.hasRequest || p.hasPlannedUpdate() {
+	if p.hasRequest || p.hasDeadline() {
 		return
 	}
 	c.planNextStep(p)

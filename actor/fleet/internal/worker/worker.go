@@ -274,7 +274,7 @@ func ownsSchedule(d *Definition, slot *coordination.Slot) bool {
 	if !d.Periodic {
 		return false
 	}
-	id := record.PeriodicPrefix + d.Name
+	id := record.PeriodicID(d.Name)
 	return slices.Contains(slotNumbers(slot), d.slotNumberOf(id)) && slot.Has(id)
 }
 
@@ -284,7 +284,7 @@ func ownsSchedule(d *Definition, slot *coordination.Slot) bool {
 func (w *worker) schedulePeriodic(ctx context.Context, d *Definition) {
 	const noOnceKey = ""
 	var noDueTime time.Time
-	id := record.PeriodicPrefix + d.Name
+	id := record.PeriodicID(d.Name)
 	for pause := time.Second; ; pause = min(2*pause, time.Minute) {
 		_, err := w.process.Send(ctx, noDueTime, noOnceKey, d.Name, id, record.ScheduleKind, nil).Await(ctx)
 		if err == nil {

@@ -97,7 +97,7 @@ func (ex *Executor) Handle(events []*store.InboxEntry) (out attempt.Outcome) {
 		// A direct call may only run the handler of a started execution. In any other case it is left unhandled, and is
 		// then sent through the inbox.
 		allowsDirectCall := verdict == lifecycle.Handle && !ex.batch.isFirstEvent
-		if ex.isDirectCall() && !allowsDirectCall {
+		if ex.task.IsDirect() && !allowsDirectCall {
 			break
 		}
 		// A housekeeping task has no worker, so it stops before the application's code.

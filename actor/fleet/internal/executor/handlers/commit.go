@@ -50,7 +50,7 @@ func (ex *Executor) submit() submission {
 		ex.archiveReplacedJob(&ex.batch.commit)
 	}
 	// The commit of a direct call is sent by awaitCommit.
-	if !ex.isDirectCall() {
+	if !ex.task.IsDirect() {
 		ex.task.SubmitHandled(&ex.batch.commit)
 	}
 	return submission{hasCommit: true, lostTicks: lostTicks}

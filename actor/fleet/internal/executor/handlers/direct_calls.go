@@ -23,13 +23,10 @@ func (d *Definition) TakesDirectly(kind string) bool {
 	return !isSlow
 }
 
-// isDirectCall reports whether the task handles a call whose event is not stored: see [Definition.TakesDirectly].
-func (ex *Executor) isDirectCall() bool { return ex.task.Scheduled.Direct != nil }
-
 // awaitCommit waits for the batch's commit. The commit of a direct call has not been sent yet, so awaitCommit first
 // sends it in place of the call's event.
 func (ex *Executor) awaitCommit() (store.Committed, error) {
-	if !ex.isDirectCall() {
+	if !ex.task.IsDirect() {
 		return ex.task.AwaitHandled(&ex.batch.commit)
 	}
 	call := ex.task.Scheduled.Direct

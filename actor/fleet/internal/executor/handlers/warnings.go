@@ -28,7 +28,7 @@ func (ex *Executor) reportNothingToCancel(request *store.InboxEntry) {
 // direct calls need no warning: a workflow keeps the outcomes of its steps, and a direct call has no outside effects.
 func (ex *Executor) reportUnstoredWork(err error) {
 	calledHandler := ex.task.Calls > 0
-	mayRepeatWork := calledHandler && !ex.def.Workflow && !ex.isDirectCall()
+	mayRepeatWork := calledHandler && !ex.def.Workflow && !ex.task.IsDirect()
 	eventStays := errors.Is(err, store.ErrConflict) && !errors.Is(err, store.ErrGone)
 	if !mayRepeatWork || !eventStays {
 		return

@@ -115,7 +115,7 @@ func (c *Call) HasCheckpoints() bool { return c.checkpoints.Load() != nil }
 // stopIfDirect cancels it and returns an error, and the event then goes through the inbox. For any other call it
 // returns nil.
 func (c *Call) stopIfDirect() error {
-	if !c.task.isDirect() {
+	if !c.task.IsDirect() {
 		return nil
 	}
 	c.neededStoredEvent.Store(true)

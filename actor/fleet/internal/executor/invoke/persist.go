@@ -27,7 +27,7 @@ func (t *Task) Persist(write func() error) error {
 	defer t.isWriting.Store(false)
 	err := write()
 	// A direct call is not retried, because it delays the sends that are queued behind it.
-	if !isTemporary(err) || t.isDirect() {
+	if !isTemporary(err) || t.IsDirect() {
 		return err
 	}
 	t.Host.LogUnreachable(err)

@@ -90,8 +90,8 @@ type Task struct {
 // Call returns the running call, or nil.
 func (t *Task) Call() *Call { return t.call.Load() }
 
-// isDirect reports whether the task handles a direct call, whose event is not stored in the inbox.
-func (t *Task) isDirect() bool { return t.Scheduled.Direct != nil }
+// IsDirect reports whether the task handles a direct call, whose event is not stored in the inbox.
+func (t *Task) IsDirect() bool { return t.Scheduled.Direct != nil }
 
 // RunsCode reports whether the application's code may be running. That is so during a call, unless the call is a
 // workflow's turn that is waiting for its commit.

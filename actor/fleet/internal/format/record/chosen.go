@@ -107,7 +107,8 @@ func RequeuedChild(x *store.Execution) *store.Execution {
 	return next
 }
 
-// PrepareUnrelatedCommit prepares an execution for a commit that is none of its business.
+// PrepareUnrelatedCommit prepares an execution for a commit that stores other changes, and must leave the execution
+// in its current phase.
 func PrepareUnrelatedCommit(x *store.Execution) {
 	if !x.Status.Finished() {
 		KeepUnstarted(x)

@@ -178,7 +178,8 @@ func TakeCallers(x *store.Execution) Callers {
 const (
 	// UniqueKey is in the Meta of a job's start that others like it may stand for; for SQL.
 	UniqueKey = "quorate_unique"
-	// UniqueCheckpoint is the name of the checkpoint that such an event gets before its first attempt. Its value is a [DuplicateChoice].
+	// UniqueCheckpoint is the name of the checkpoint that such an event gets before its first attempt. Its value is
+	// a [DuplicateChoice].
 	UniqueCheckpoint = OwnPrefix + "unique"
 )
 

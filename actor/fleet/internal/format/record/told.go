@@ -14,8 +14,8 @@ const (
 	maxTold = 1000
 )
 
-// RememberFailureReplies remembers the replies that tell of a run's failure, and reports whether any is new. It leaves out those
-// that expire too soon to be of a call with a key.
+// RememberFailureReplies remembers the replies that tell of a run's failure, and reports whether any is new. It leaves
+// out those that expire too soon to be of a call with a key.
 func RememberFailureReplies(x *store.Execution, replies []store.Reply) (noted bool) {
 	if x.Status != store.StatusFailed || x.ParentID != "" || !IsRun(x) {
 		return false

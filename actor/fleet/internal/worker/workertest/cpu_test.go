@@ -18,7 +18,7 @@ import (
 func TestWorkThatComputesIsHeldBack(t *testing.T) {
 	testkit.Slow(t)
 	// Each measurement of the run queue lets up to 64 more handlers start on one core. On a busy machine, a few
-	// measurements in a row can miss handlers that still wait for the scheduler's mutex. Half of the backlog must
+	// measurements in a row can miss handlers that have not begun to compute yet. Half of the backlog must
 	// therefore be several times that number. Package sched tests the exact limits on a simulated machine.
 	const backlog = 640
 	for name, define := range map[string]func(f *fleet.Fleet, compute func()){

@@ -11,7 +11,7 @@ import (
 
 const (
 	// Newest is the commit of the newest release.
-	Newest = "abadd95"
+	Newest = "b878574"
 	// ThisTree stands for the working tree where a release is named.
 	ThisTree = "tree"
 

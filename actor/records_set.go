@@ -28,27 +28,11 @@ func newRecordSet(s *Store, definition string, t reflect.Type) recordSet {
 	return recordSet{s: s, definition: definition, codec: newValueCodec(s.core, definition, t)}
 }
 
-// checkDefinition refuses an empty definition, which in a list would select the executions of all definitions.
-func (rs *recordSet) checkDefinition() error {
-	if rs.definition == "" {
-		return &store.InvalidError{Field: "definition", Reason: "is empty"}
-	}
-	return nil
-}
-
 func (rs *recordSet) load(ctx context.Context, id string) *Future[*store.Execution] {
 	if err := rs.checkDefinition(); err != nil {
 		return Failed[*store.Execution](err)
 	}
 	return rs.s.Load(ctx, id)
-}
-
-// decode sets value to the data of e, unless e belongs to another definition.
-func (rs *recordSet) decode(op string, e *store.Execution, value any) error {
-	if e.DefinitionID != rs.definition {
-		return fmt.Errorf("%w in the definition %q: the id belongs to %q", &store.NotFoundError{ID: e.ID}, rs.definition, e.DefinitionID)
-	}
-	return rs.codec.decode(op, e, value)
 }
 
 func (rs *recordSet) save(ctx context.Context, ref recordRef, value any) *CommitFuture {
@@ -179,35 +163,4 @@ func (rs *recordSet) delete(ctx context.Context, ref recordRef) error {
 		return err
 	}
 	return rs.s.st.Delete(ctx, ref.loaded)
-}
-
-func (rs *recordSet) list(ctx context.Context, q store.ListQuery) *Future[loadedPage] {
-	if err := rs.checkDefinition(); err != nil {
-		return Failed[loadedPage](err)
-	}
-	if q.DefinitionID != "" && q.DefinitionID != rs.definition {
-		return Failed[loadedPage](&store.InvalidError{Field: "DefinitionID", Reason: "is not the definition of these records"})
-	}
-	q.DefinitionID = rs.definition
-	return rs.s.listAndLoad(ctx, q)
-}
-
-// walk yields the items of all pages. If a page cannot be read, the last item has only the error.
-func (rs *recordSet) walk(ctx context.Context, q store.ListQuery, yield func(loadedItem) bool) {
-	for {
-		page, err := rs.list(ctx, q).Await(ctx)
-		if err != nil {
-			yield(loadedItem{err: err})
-			return
-		}
-		for _, item := range page.items {
-			if !yield(item) {
-				return
-			}
-		}
-		if page.next == "" {
-			return
-		}
-		q.Cursor = page.next
-	}
 }

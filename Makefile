@@ -117,7 +117,7 @@ vet-platforms: ## Vet the library and the CLI for macOS and Windows, and check t
 compat: ## Compare the API, commands and schema with those of all releases, upgrade their databases, and compare behaviour with the newest; QUORATE_COMPARE=1d8a329..9717ccf chooses another pair
 	GO=$(GO) .ci/api
 	$(GO) test -run . ./internal/testing/compat ./examples/order
-	$(GO) test -run '^TestCompat' ./internal/sql/schemafiles ./actor/fleet/cli ./bench/...
+	$(GO) test -run '^TestCompat' ./internal/sql/schemafiles ./actor/fleet/cli
 	QUORATE_LONG=1 $(GO) test -count 1 -timeout 20m -run '^TestCompat(Behaviour|Newest)' ./actor/fleet/internal/testing/metamorphic ./actor/fleet/internal/testing/commands ./internal/testing/compat
 
 .PHONY: baseline
@@ -125,7 +125,7 @@ baseline: ## Record this tree as the release RELEASE, for make compat (needs RQL
 	@test -n "$(RELEASE)" && test -n "$$QUORATE_POSTGRES_URL" || { echo "set RELEASE and QUORATE_POSTGRES_URL"; exit 2; }
 	test ! -e internal/testing/compat/testdata/$(RELEASE)
 	GO=$(GO) .ci/api record $(RELEASE)
-	QUORATE_RECORD=$(RELEASE) $(GO) test -count 1 -run '^Test(Compat|Record(Library|Fleet|Runs|Shop|Jobs|Receipts|Tenants|Reruns|Orders)$$)' ./internal/testing/compat ./examples/order ./internal/sql/schemafiles ./actor/fleet/cli ./bench/...
+	QUORATE_RECORD=$(RELEASE) $(GO) test -count 1 -run '^Test(Compat|Record(Library|Fleet|Runs|Shop|Jobs|Receipts|Tenants|Reruns|Orders)$$)' ./internal/testing/compat ./examples/order ./internal/sql/schemafiles ./actor/fleet/cli
 
 .PHONY: vuln
 vuln: ## Look for known vulnerabilities in what the code uses

@@ -114,7 +114,7 @@ vet-platforms: ## Vet the library and the CLI for macOS and Windows, and check t
 	CGO_ENABLED=0 GOOS=linux GOARCH=386 "$$dir/sourcevet" -types ./...
 
 .PHONY: compat
-compat: ## Compare the API, commands and schema with those of all releases, upgrade their databases, and compare behaviour with the newest; QUORATE_COMPARE=1d8a329..9717ccf chooses another pair
+compat: ## Compare the API, commands and behaviour with the newest release, and upgrade the databases of all releases; QUORATE_COMPARE=EARLIER..LATER chooses other commits
 	GO=$(GO) .ci/api
 	$(GO) test -run . ./internal/testing/compat ./examples/order
 	$(GO) test -run '^TestCompat' ./internal/sql/schemafiles ./actor/fleet/cli
@@ -126,6 +126,8 @@ baseline: ## Record this tree as the release RELEASE, for make compat (needs RQL
 	test ! -e internal/testing/compat/testdata/$(RELEASE)
 	GO=$(GO) .ci/api record $(RELEASE)
 	QUORATE_RECORD=$(RELEASE) $(GO) test -count 1 -run '^Test(Compat|Record(Library|Fleet|Runs|Shop|Jobs|Receipts|Tenants|Reruns|Orders)$$)' ./internal/testing/compat ./examples/order ./internal/sql/schemafiles ./actor/fleet/cli
+	cd internal/testing/compat && find testdata -name 'quorate-*.txt' ! -path 'testdata/$(RELEASE)/*' -delete && \
+		sed -i.old '/^$$/,$$d' breaks.txt && sed -i.old 's/Newest = ".*"/Newest = "$(RELEASE)"/' release.go && rm *.old
 
 .PHONY: vuln
 vuln: ## Look for known vulnerabilities in what the code uses

@@ -2,7 +2,7 @@
 # against.sh COMMIT [flags of nodes] measures with a commit and with this tree, in ROUNDS turns (3 by default), and prints
 # each row's medians, ranges and ratio. This tree's program is built against both. Run it in the root of the repository.
 set -euo pipefail
-commit=${1:?name a commit, such as RELEASE=9717ccf}
+commit=${1:?name a commit, such as RELEASE=b878574}
 shift
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT

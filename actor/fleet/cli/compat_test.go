@@ -33,7 +33,7 @@ func TestCompatFlags(t *testing.T) {
 		run(t.Context(), []string{"help", k.name}, "", nil, &help, io.Discard)
 		facts = append(facts, compat.Flags(k.name, help.String())...)
 	}
-	compat.Keeps(t, "quorate-flags", facts)
+	compat.Keeps(t, compat.CLIFlags, facts)
 }
 
 // The commands run in order on one database, so add new ones at the end.
@@ -62,7 +62,7 @@ func TestCompatExitCodesAndJSON(t *testing.T) {
 		facts = append(facts, fmt.Sprintf("%s: exit code %d, prints JSON: %t", line, code, out.Len() > 0))
 		facts = append(facts, compat.Fields(t, args[0], out.String())...)
 	}
-	compat.Keeps(t, "quorate-output", facts)
+	compat.Keeps(t, compat.CLIOutput, facts)
 }
 
 func TestCompatRoutes(t *testing.T) {
@@ -133,5 +133,5 @@ func TestCompatRoutes(t *testing.T) {
 			facts = append(facts, route+": "+series)
 		}
 	}
-	compat.Keeps(t, "quorate-routes", facts)
+	compat.Keeps(t, compat.CLIRoutes, facts)
 }

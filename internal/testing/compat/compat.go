@@ -1,8 +1,8 @@
 // Package compat lets tests compare this tree with earlier releases.
 //
-// testdata has a directory for each release, with what "make baseline" recorded on it: the
-// behavior of its commands, its DDL, and databases that it wrote. Those files never change.
-// The newest release also has its API. See CONTRIBUTING.md.
+// testdata has a directory for each release, with what "make baseline" recorded on it: its DDL,
+// and databases that it wrote. Those files never change. The newest release also has its API, and
+// facts about its commands. See CONTRIBUTING.md.
 package compat
 
 import (
@@ -46,24 +46,26 @@ func Recorded(t testing.TB, name string) map[string]string {
 	return files
 }
 
-// Keeps fails the test unless facts includes all that releases have recorded under this name.
-// A fact is one line, such as "list -limit VALUE". New facts are always allowed.
-func Keeps(t testing.TB, name string, facts []string) {
+// Keeps fails the test unless facts includes all that the newest release has recorded for a check, apart from
+// what breaks.txt lists. A fact is one line, such as "list -limit VALUE". New facts are always allowed.
+func Keeps(t testing.TB, c Check, facts []string) {
 	t.Helper()
 	if len(facts) == 0 {
-		t.Fatalf("found no facts about %s", name)
+		t.Fatalf("found no facts about %s", c)
 	}
 	facts = slices.Compact(slices.Sorted(slices.Values(facts)))
+	name := string(c) + ".txt"
 	if Recording() {
-		Record(t, name+".txt", strings.Join(facts, "\n")+"\n")
+		Record(t, name, strings.Join(facts, "\n")+"\n")
 	}
-	for release, text := range Recorded(t, name+".txt") {
-		for line := range strings.Lines(text) {
-			if fact := strings.TrimSpace(line); !slices.Contains(facts, fact) {
-				t.Errorf("true of release %s, but no longer: %s", release, fact)
-			}
+	var lost []Difference
+	for line := range strings.Lines(readFile(t, filepath.Join(testdata(t), Newest, name))) {
+		fact := strings.TrimSpace(line)
+		if !slices.Contains(facts, fact) {
+			lost = append(lost, Difference{Name: fact, Detail: "This was true of the release, and no longer is."})
 		}
 	}
+	Judge(t, Pair{Newest, ThisTree}, c, lost)
 }
 
 var flagLine = regexp.MustCompile(`(?m)^  (-[\w-]+)( \S)?`)

@@ -9,5 +9,5 @@
 // The lines follow from the CLI's help. A new flag, or a new form of arguments, fails the test until lines_test.go has
 // examples for it. What is printed is left to the tests of actor/fleet/cli.
 //
-// QUORATE_COMPARE=1d8a329..9717ccf chooses other releases. internal/testing/compat/corrected.txt lists the differences that are meant.
+// QUORATE_COMPARE=EARLIER..LATER chooses other commits. internal/testing/compat/breaks.txt lists the differences that are meant.
 package commands

@@ -12,7 +12,7 @@ import (
 
 // A line is one use of a command.
 type line struct {
-	// way is how it selects, so that corrected.txt can excuse one way and no other.
+	// way is how it selects, so that breaks.txt can excuse one way and no other.
 	way  string
 	args []string
 	// text is the line as its examples have it. Unlike args, it has no sequence number, which varies from run to run.

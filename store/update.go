@@ -33,9 +33,6 @@ var ErrSkip = errors.New("skip this update")
 // If fn returns [ErrSkip], Update returns a zero Committed and no error. Any other error from fn is
 // returned unchanged. Update can also fail like [Store.Load] and [Store.Commit].
 func (s *Store) Update(ctx context.Context, id string, fn func(*Commit) error) (Committed, error) {
-	if s.updateAttempts > 0 {
-		return Update(ctx, s, id, fn)
-	}
 	backoff := retry.Pauses()
 	deadline := time.Now().Add(s.timeLimit)
 	var conflict error

@@ -6,10 +6,11 @@ import (
 	"sync"
 
 	"github.com/quorate/quorate/batcher"
+	"github.com/quorate/quorate/internal/base/grace"
 	"github.com/quorate/quorate/internal/base/retry"
 )
 
-// CloseError is returned by Close when its context ends before all operations have finished. It counts the
+// CloseError is returned by Close when it stops waiting before all operations have finished. It counts the
 // abandoned operations. Identical reads that share a request count as one.
 //
 // The futures of abandoned reads and of unsent writes fail with [store.ErrClosed]. The futures of writes that
@@ -35,13 +36,15 @@ func (s *Store) errIfClosing(op string) error {
 // Close stops accepting operations and waits for the accepted ones to finish. Every future is resolved when
 // Close returns. A second call waits in the same way.
 //
-// If ctx ends first, unsent operations fail with [store.ErrClosed], requests in flight are interrupted, and
-// Close returns a [*CloseError]. For that reason, do not pass a context that a shutdown signal has already
-// cancelled.
+// Close waits until ctx ends. If ctx has ended before the call, as after a shutdown signal, it waits for up
+// to 10 s. When Close stops waiting, unsent operations fail with [store.ErrClosed], requests in flight are
+// interrupted, and Close returns a [*CloseError].
 //
 // Close also closes the database if [Open] opened it. A synchronous store that was passed to [New] stays
 // open.
 func (s *Store) Close(ctx context.Context) error {
+	ctx, cancel := grace.ForClose(ctx, grace.Period)
+	defer cancel()
 	s.closeOnce.Do(func() { close(s.closing) })
 	unsent := s.updates.drain(ctx)
 	queues := []func(context.Context) error{s.commits.batcher.Close, s.loads.close, s.scans.close}

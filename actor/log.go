@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 
+	"github.com/quorate/quorate/internal/base/grace"
 	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/workspace"
@@ -102,6 +103,8 @@ func (l *Log) Append(ctx context.Context, ref workspace.Ref, entries ...workspac
 // Close stops accepting appends and waits for the accepted ones to finish, like [Store.Close]. The underlying
 // synchronous store stays open.
 func (l *Log) Close(ctx context.Context) error {
+	ctx, cancel := grace.ForClose(ctx, grace.Period)
+	defer cancel()
 	err := closeError(ctx, 0, l.appends.batcher.Close(ctx))
 	l.appends.failures.flush(err)
 	return err

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"testing"
 
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 	"github.com/quorate/quorate/store/sqlite"
@@ -178,9 +179,7 @@ func TestLogThatIsCutShortSaysWhatBecameOfAppends(t *testing.T) {
 		flying := l.Append(t.Context(), logRef, logEntry("flying"))
 		<-mute.in
 		queued := l.Append(t.Context(), logRef, logEntry("queued"))
-		ended, cancel := context.WithCancel(t.Context())
-		cancel()
-		checkLeft(t, l.Close(ended), 1, 1, context.Canceled)
+		checkLeft(t, testkit.Abandon(l.Close), 1, 1, context.Canceled)
 		wantErr(t, queued, store.ErrClosed, engine.ErrNotApplied)
 		if outcome == engine.Unknown {
 			wantErr(t, flying, engine.ErrOutcomeUnknown)

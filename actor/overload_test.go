@@ -165,10 +165,8 @@ func TestMemoryOfPendingCommits(t *testing.T) {
 		if each-payload > 1184 {
 			t.Errorf("%d bytes a commit", each)
 		}
-		ended, cancel := context.WithCancel(ctx)
-		cancel()
 		var left *CloseError
-		if err := s.Close(ended); !errors.As(err, &left) || left.Unsent+left.InFlight != n {
+		if err := testkit.Abandon(s.Close); !errors.As(err, &left) || left.Unsent+left.InFlight != n {
 			t.Errorf("Close: %v", err)
 		}
 		runtime.KeepAlive(futures)

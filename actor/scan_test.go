@@ -92,7 +92,7 @@ func TestJoinedScansAreBoundedAndResolvedByClose(t *testing.T) {
 			defer cancel()
 			var want error
 			if giveUp {
-				cancel()
+				time.AfterFunc(time.Nanosecond, cancel)
 				want = store.ErrClosed
 			}
 			if err := s.Close(ctx); (err != nil) != giveUp {

@@ -5,10 +5,11 @@ import (
 	"fmt"
 	"time"
 
+	"github.com/quorate/quorate/internal/base/grace"
 	"github.com/quorate/quorate/internal/base/retry"
 )
 
-// CloseError reports that the context of [Batcher.Close] ended while items were still pending. It
+// CloseError reports that [Batcher.Close] gave up while items were still pending. It
 // matches the context's error and cause.
 type CloseError struct {
 	// Unsent is the number of queued items that were dropped with ErrClosed.
@@ -32,8 +33,11 @@ func (e *CloseError) Unwrap() error { return e.Err }
 //
 // If ctx ends first, Close gives up: it drops the queued items with ErrClosed, cancels the context
 // of the running flushes, and waits for them to return. It returns a [*CloseError] if any item was
-// still pending. Repeated and concurrent calls wait in the same way.
+// still pending. If ctx has ended before the call, Close waits for up to 10 s before it gives up.
+// Repeated and concurrent calls wait in the same way.
 func (b *Batcher[T]) Close(ctx context.Context) error {
+	ctx, cancel := grace.ForClose(ctx, grace.Period)
+	defer cancel()
 	b.mu.Lock()
 	b.closed = true
 	b.admission.refuseWaiters()

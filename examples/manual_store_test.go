@@ -44,13 +44,13 @@ func TestManualEventLog(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	defer s.Close(context.WithoutCancel(ctx))
+	defer s.Close(ctx)
 
 	p, err := coordination.New(ctx, s.Sync().Engine())
 	if err != nil {
 		t.Fatal(err)
 	}
-	defer p.Close(context.WithoutCancel(ctx))
+	defer p.Close(ctx)
 	ws, err := workspace.New(ctx, s.Sync().Engine())
 	if err != nil {
 		t.Fatal(err)

@@ -17,6 +17,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/actor/fleet/internal/process"
 	"github.com/quorate/quorate/actor/fleet/internal/worker"
+	"github.com/quorate/quorate/internal/base/grace"
 	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/internal/base/option"
 	"github.com/quorate/quorate/internal/base/retry"
@@ -122,10 +123,13 @@ func (f *Fleet) Store() *actor.Store { return f.store }
 // Close stops [Fleet.Run] if it is running, and waits for it to return. It then closes the store if [Open]
 // opened it (see [actor.Store.Close]). The fleet cannot be used afterwards.
 //
-// If ctx ends first, Close stops waiting and returns an error, so do not pass a context that a shutdown
-// signal has already cancelled. On PostgreSQL, Close also waits for writes that are blocked on a lock, until
-// ctx ends or [store.WithTimeLimit] passes.
+// If ctx ends first, Close stops waiting and returns an error. If ctx has ended before the call, as after a
+// shutdown signal, Close waits for up to 10 s longer than [WithGrace]. On PostgreSQL, Close also waits for
+// writes that are blocked on a lock, at most until [store.WithTimeLimit] passes.
 func (f *Fleet) Close(ctx context.Context) error {
+	period := max(f.options.grace, f.options.grace+grace.Period) // The sum can overflow.
+	ctx, cancel := grace.ForClose(ctx, period)
+	defer cancel()
 	f.mu.Lock()
 	stop, ended := f.stop, f.ended
 	f.closed = true

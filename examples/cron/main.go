@@ -88,7 +88,7 @@ func run(ctx context.Context, db, urls string, every, total time.Duration, out i
 		if err != nil {
 			return err
 		}
-		defer p.Close(context.WithoutCancel(ctx))
+		defer p.Close(ctx)
 		r, err := p.Runner(coordination.RunnerOptions{OnMissed: func(m coordination.Missed) {
 			if ctx.Err() == nil { // the end may cut a claim short
 				fmt.Fprintf(out, "missed: %+v\n", m)

@@ -57,5 +57,5 @@ func run(ctx context.Context, show demo) error {
 	ctx, stop := context.WithCancelCause(ctx)
 	defer stop(nil)
 	err = show(ctx, f, func() { go func() { stop(f.Run(ctx)) }() })
-	return errors.Join(err, f.Close(context.WithoutCancel(ctx)))
+	return errors.Join(err, f.Close(ctx))
 }

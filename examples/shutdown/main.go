@@ -11,7 +11,6 @@ import (
 	"os"
 	"os/signal"
 	"syscall"
-	"time"
 
 	"github.com/quorate/quorate/actor"
 	"github.com/quorate/quorate/examples/internal/database"
@@ -27,7 +26,7 @@ func main() {
 		log.Fatal(err)
 	}
 	fmt.Println("working; Ctrl-C to stop")
-	accepted, err := serve(stop, s, 10*time.Second)
+	accepted, err := serve(stop, s)
 	fmt.Println("accepted", accepted)
 	if err != nil {
 		log.Fatal(err) // says how much was not sent, and how much was cut short
@@ -35,15 +34,13 @@ func main() {
 }
 
 // serve commits until stop ends, and then closes the store, which waits for what
-// was accepted for as long as grace.
-func serve(stop context.Context, s *actor.Store, grace time.Duration) (accepted int, err error) {
+// was accepted for up to 10 s.
+func serve(stop context.Context, s *actor.Store) (accepted int, err error) {
 	for stop.Err() == nil {
 		future := s.Save(stop, store.NewExecution("work")) // waits while the store is full
 		if _, _, err := future.Poll(); err == nil {
 			accepted++ // it goes on, although stop ends
 		}
 	}
-	window, cancel := context.WithTimeout(context.Background(), grace)
-	defer cancel()
-	return accepted, s.Close(window)
+	return accepted, s.Close(stop)
 }

@@ -11,6 +11,7 @@ import (
 	"github.com/quorate/quorate/actor"
 	"github.com/quorate/quorate/client"
 	"github.com/quorate/quorate/client/rqlitetest"
+	"github.com/quorate/quorate/internal/base/faketime"
 	"github.com/quorate/quorate/store"
 )
 
@@ -20,8 +21,8 @@ func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
 // its tenth write, which meets the given fault.
 func start(t *testing.T, fault rqlitetest.Action) (stop context.Context, c *rqlitetest.Cluster, st *store.Store, s *actor.Store) {
 	t.Helper()
-	c = rqlitetest.Start(t, rqlitetest.Nodes(1))
-	st, err := store.Open(t.Context(), client.Cluster(c.URLs()))
+	c = rqlitetest.Start(t, rqlitetest.Nodes(1), rqlitetest.InMemoryNetwork())
+	st, err := store.Open(t.Context(), client.Cluster(c.URLs(), client.WithDialContext(c.DialContext)))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -44,7 +45,7 @@ func start(t *testing.T, fault rqlitetest.Action) (stop context.Context, c *rqli
 // TestDrain: what was accepted before the signal is committed after it.
 func TestDrain(t *testing.T) {
 	stop, _, st, s := start(t, rqlitetest.Slow(time.Millisecond, 0))
-	accepted, err := serve(stop, s, time.Minute)
+	accepted, err := serve(stop, s)
 	if err != nil || accepted < 10 {
 		t.Fatalf("accepted %d, %v", accepted, err)
 	}
@@ -67,11 +68,13 @@ func TestDrain(t *testing.T) {
 // TestDeadline: a database that does not answer cannot hold up the end, and the
 // error accounts for what is left.
 func TestDeadline(t *testing.T) {
-	stop, c, _, s := start(t, rqlitetest.Hang())
-	_, err := serve(stop, s, 50*time.Millisecond)
-	var left *actor.CloseError
-	if !errors.As(err, &left) || left.InFlight == 0 || !errors.Is(err, context.DeadlineExceeded) {
-		t.Errorf("got %v, want that the time was up, with something in flight", err)
-	}
-	c.ClearFaults()
+	faketime.Test(t, func(t *testing.T) {
+		stop, c, _, s := start(t, rqlitetest.Hang())
+		_, err := serve(stop, s)
+		var left *actor.CloseError
+		if !errors.As(err, &left) || left.InFlight == 0 || !errors.Is(err, context.DeadlineExceeded) {
+			t.Errorf("got %v, want that the time was up, with something in flight", err)
+		}
+		c.ClearFaults()
+	})
 }

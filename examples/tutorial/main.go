@@ -29,7 +29,7 @@ func main() {
 	if err != nil {
 		log.Fatal(err)
 	}
-	defer f.Close(context.Background())
+	defer f.Close(ctx)
 
 	mail := defineMail(f, printMail)
 	defineReports(f, mail)

@@ -59,7 +59,7 @@ func TestPostgresBlockedStepsOutlastTheirWait(t *testing.T) {
 				ctx, cancel := context.WithCancel(j.ctx)
 				stopped := inBackground(func() error { return f.Run(ctx) })
 				stop = sync.OnceFunc(func() { cancel(); _ = stopped() })
-				t.Cleanup(func() { stop(); _ = f.Close(j.ctx) })
+				t.Cleanup(func() { stop(); _ = testkit.Abandon(f.Close) })
 				return stop
 			}
 			count := func(sql string) (n int) {

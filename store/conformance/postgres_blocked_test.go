@@ -69,7 +69,7 @@ func newJamOn(t *testing.T, server func(string, ...postgres.Option) engine.Sourc
 		must(0, must(store.Open(j.ctx, postgres.Server(url)))(j).Close())(j)
 	}
 	j.s = must(actor.Open(j.ctx, server(url+settings, postgres.WithLogger(quiet)), append(opts, actor.WithLogger(quiet))...))(j)
-	t.Cleanup(func() { _ = j.s.Close(j.ctx) }) // which has ended by then
+	t.Cleanup(func() { _ = testkit.Abandon(j.s.Close) })
 	j.app = must(pgx.Connect(j.ctx, url))(j)
 	t.Cleanup(func() { _ = j.app.Close(context.Background()) })
 	must(j.app.Exec(j.ctx, jamTables))(j)
@@ -129,7 +129,7 @@ func entryOf(id string) workspace.Entry {
 func (j *jam) holdWorkspaces(n int) {
 	j.ws = must(workspace.New(j.ctx, j.s.Sync().Engine()))(j)
 	j.log = must(actor.NewLog(j.ws))(j)
-	j.Cleanup(func() { _ = j.log.Close(j.ctx); _ = j.ws.Close() })
+	j.Cleanup(func() { _ = testkit.Abandon(j.log.Close); _ = j.ws.Close() })
 	j.hold(fmt.Sprintf("INSERT INTO quorate_ws_workspaces(tenant_id,workspace_id,revision,token,head_seq,head_ts,hold,hold_us) SELECT 't','w'||i,0,'',0,0,'',0 FROM generate_series(0,%d) i", n-1))
 }
 
@@ -223,7 +223,7 @@ var ways = []way{
 	}},
 	{name: "locks", prepare: func(j *jam, n int) {
 		j.lock = must(coordination.New(j.ctx, j.s.Sync().Engine()))(j)
-		j.Cleanup(func() { _ = j.lock.Close(j.ctx) })
+		j.Cleanup(func() { _ = testkit.Abandon(j.lock.Close) })
 		for i := range n {
 			must(0, j.lockAndUnlock(i))(j)
 		}

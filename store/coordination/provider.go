@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/internal/base/enginectx"
+	"github.com/quorate/quorate/internal/base/grace"
 	"github.com/quorate/quorate/internal/sql/lease"
 	"github.com/quorate/quorate/internal/sql/migration"
 	"github.com/quorate/quorate/internal/sql/statistics"
@@ -90,10 +91,12 @@ func New(ctx context.Context, eng engine.Engine, opts ...Option) (*Provider, err
 }
 
 // Close stops renewing leases, and waits for requests and releases in progress. If ctx ends first,
-// it aborts them and returns the context's error. Locks that are still held are not released, but
-// expire with their leases. Later calls fail with [ErrClosed]. It is safe to call Close more than
-// once.
+// it aborts them and returns the context's error. If ctx has ended before the call, Close waits for
+// up to 10 s. Locks that are still held are not released, but expire with their leases. Later calls
+// fail with [ErrClosed]. It is safe to call Close more than once.
 func (p *Provider) Close(ctx context.Context) error {
+	ctx, cancel := grace.ForClose(ctx, grace.Period)
+	defer cancel()
 	p.mu.Lock()
 	if !p.closed {
 		p.closed = true

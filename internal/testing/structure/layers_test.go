@@ -104,7 +104,8 @@ func ownImports(t *testing.T, name, source string) (paths []string) {
 var withContextKeys = []string{
 	"internal/base/enginectx", "internal/base/heldup",
 	// The values of these are not instructions from a caller to an engine.
-	"internal/base/local", "internal/base/realtime", "store/workspace/transact.go", "client/conncheck.go", "client/rqlitetest",
+	"internal/base/grace", "internal/base/local", "internal/base/realtime",
+	"store/workspace/transact.go", "client/conncheck.go", "client/rqlitetest",
 }
 
 func TestContextValuesForEnginesAreInOnePlace(t *testing.T) {

@@ -209,6 +209,10 @@ func (c *conn) configure(r role) error {
 			settings = append(settings, "synchronous=FULL")
 		}
 	}
+	if r == writerRole && !c.e.memory {
+		// An erasure cannot find what earlier updates and deletions have left in free space.
+		settings = append(settings, "secure_delete=ON")
+	}
 	if r == readerRole {
 		settings = append(settings, "query_only=ON")
 	}

@@ -41,9 +41,9 @@
 // sort, goes to a file in that directory, with the system's temporary directory as a fallback.
 // [WithReadOnly] reverses that order. The environment variable SQLITE_TMPDIR overrides both.
 //
-// The space of deleted rows is reused, so the file stops growing under a steady load. It does not
-// shrink automatically, because that would make every commit write more pages. After a large
-// deletion, run VACUUM with any SQLite tool.
+// Deleted rows are overwritten with zeros (PRAGMA secure_delete). Their space is reused, so the
+// file stops growing under a steady load. It does not shrink automatically, because that would make
+// every commit write more pages. After a large deletion, run VACUUM with any SQLite tool.
 //
 // On Linux, a fleet's workers keep empty files in the directory .NAME-topics next to the database.
 // These let a sender wake only the process that will handle its event, instead of all processes.

@@ -19,7 +19,7 @@ func init() { vfs.Register(filesName, files{vfs.Find("os").(vfs.VFSFilename)}) }
 // files is the library's file system, with three differences. A write for which there is
 // no room says so: SQLite treats a full disk and a broken one differently, and so do
 // we, since the first surely leaves nothing behind, and passes. The files beside a database
-// get its permissions. And the log is a [logFile].
+// get its permissions. And the database is a [databaseFile], and its log a [logFile].
 type files struct{ vfs.VFSFilename }
 
 func (v files) Open(name string, flags vfs.OpenFlag) (vfs.File, vfs.OpenFlag, error) {
@@ -62,6 +62,9 @@ func wrapFile(f vfs.File, flags vfs.OpenFlag, err error) vfs.File {
 	wrapped := &file{f, vfsutil.WrapSharedMemory(f), vfsutil.WrapMemoryMapper(f)}
 	if flags&vfs.OPEN_WAL != 0 {
 		return &logFile{file: wrapped}
+	}
+	if flags&vfs.OPEN_MAIN_DB != 0 {
+		return &databaseFile{file: wrapped}
 	}
 	return wrapped
 }

@@ -7,6 +7,7 @@ import (
 
 	"github.com/ncruces/go-sqlite3"
 
+	"github.com/quorate/quorate/internal/base/enginectx"
 	"github.com/quorate/quorate/internal/sql/appsql"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -38,6 +39,11 @@ type writer struct {
 //   - [engine.ErrUnavailable] if the file stays locked;
 //   - [ErrMoved] if the file has been moved.
 func (e *Engine) Exec(ctx context.Context, stmts []engine.Statement) ([]engine.Result, error) {
+	if enginectx.EmptyLog.In(ctx) {
+		if err := e.emptyLog(ctx); err != nil {
+			return nil, err
+		}
+	}
 	if err := e.usable("exec", ctx); err != nil || len(stmts) == 0 {
 		return nil, err
 	}

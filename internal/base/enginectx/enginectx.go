@@ -47,6 +47,10 @@ const (
 	// engine's rate limit or connections, it overtakes the unmarked requests. On PostgreSQL, it avoids a login while
 	// the process is short of CPU.
 	Renewal
+
+	// EmptyLog makes the SQLite engine empty its write-ahead log before a write, which may have no statements. The log
+	// holds earlier versions of rows, also of erased ones.
+	EmptyLog
 )
 
 // ErrRationed is the cause of the refusal of a [Dispensable] query.

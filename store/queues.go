@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/internal/base/clock"
+	"github.com/quorate/quorate/internal/sql/outboxrow"
 	"github.com/quorate/quorate/internal/sql/query"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -94,7 +95,7 @@ func (s *Store) PendingOutbox(ctx context.Context, q OutboxQuery) ([]OutboxEntry
 	var invalid []error
 	for _, row := range rows {
 		e := OutboxEntry{Seq: row.Int(0), Target: row.Text(1)}
-		if err := e.Event.UnmarshalJSON([]byte(row.Text(2))); err != nil {
+		if err := e.Event.UnmarshalJSON([]byte(outboxrow.WithoutSender(row.Text(2)))); err != nil {
 			invalid = append(invalid, &InvalidDataError{ID: fmt.Sprintf("outbox/%d", e.Seq), Reason: "not an event: " + reason(err)})
 			continue
 		}

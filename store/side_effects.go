@@ -10,6 +10,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/quorate/quorate/internal/base/hidden"
+	"github.com/quorate/quorate/internal/sql/outboxrow"
 	"github.com/quorate/quorate/internal/sql/plan"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -63,6 +64,7 @@ func (w *Write) addSideEffects(l *Limits, c *Commit, now time.Time) (size int, e
 			if err := c.Emits[i].encode(l, &b.Emits[i], buf); err != nil {
 				return 0, inList("Emits", i, err)
 			}
+			b.Emits[i].Event = outboxrow.WithSender(b.Emits[i].Event, w.encoded.ID)
 			size += len(b.Emits[i].Event) + len(c.Emits[i].Target)
 		}
 	}

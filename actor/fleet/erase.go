@@ -17,6 +17,9 @@ type Erased struct{ Executions, Events, Replies int }
 // keys, even if no execution is stored at the id. Erasing an unknown id is not an error. docs/cleanup.md
 // lists the data that remains.
 //
+// The messages include the outbox entries for these ids and from them, even if the sender was deleted earlier. On
+// SQLite, Erase ends by emptying the write-ahead log. It logs a warning if a reader prevents that for two seconds.
+//
 // Erase runs no cancellation handlers or compensations. Running handlers are cancelled and can no longer commit. If
 // the parent is not erased too, it is notified that its child was deleted, and a waiting caller gets [ErrNoReply].
 // The erasure is recorded in the audit log.

@@ -43,7 +43,7 @@ var documentCases = []storeCase{
 		}))
 		e.must(e.AppendTrace(e.ctx, "x", object(hard)))
 		for _, c := range []struct{ sql, want string }{
-			{"SELECT event AS v FROM outbox", text},
+			{"SELECT event AS v FROM outbox", `{"quorate_sender":"x",` + text[1:]},
 			{"SELECT context AS v FROM spawns", hard},
 			{"SELECT entry AS v FROM trace WHERE idx=0", hard},
 			{"SELECT entry AS v FROM trace WHERE idx=1", hard},

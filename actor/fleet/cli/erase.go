@@ -55,6 +55,9 @@ func erase(c *call) error {
 		Unreached: func() {
 			c.note("No prefix finds the jobs and runs whose ids are from Enqueue without Under, or from NewID. Look for them by their input, and erase them by their ids: %s jobs -limit all TEXT", c.self)
 		},
+		StillLogged: func() {
+			c.note("Another connection is using SQLite's write-ahead log, so the files may still hold erased data. Erase again when its transaction has ended.")
+		},
 	}
 	for _, target := range targets {
 		n, err := hidden.Of(c.Fleet).Erase(c, target, byPrefix, witness)

@@ -6,7 +6,9 @@ import (
 	"strings"
 	"time"
 
+	"github.com/quorate/quorate/internal/base/enginectx"
 	"github.com/quorate/quorate/internal/base/retry"
+	"github.com/quorate/quorate/internal/sql/outboxrow"
 	"github.com/quorate/quorate/internal/sql/plan"
 	"github.com/quorate/quorate/internal/sql/query"
 	"github.com/quorate/quorate/store/engine"
@@ -42,6 +44,8 @@ type Witness struct {
 	Left func(id string)
 	// Unreached is called after an erasure by prefix if the database may have ids from Enqueue, which no prefix finds.
 	Unreached func()
+	// StillLogged is called if another connection has kept SQLite's write-ahead log from being emptied.
+	StillLogged func()
 }
 
 var (
@@ -56,6 +60,7 @@ var (
 	eraseEvents  = eraseQueued("quorate_inbox", "execution_id")
 	eraseSpawns  = eraseQueued("spawns", "parent_id")
 	eraseOutbox  = eraseQueued("outbox", "target_id")
+	eraseEmitted = eraseOwned("outbox", senderOf)
 	eraseTokens  = plan.NewText("erase", `DELETE FROM quorate_sent WHERE token IN ({?})`)
 	deleteStream = deleteGone("quorate_streams", "execution_id")
 
@@ -66,13 +71,26 @@ var (
 	waitingOutbox = queue{"waiting messages", `SELECT seq AS seq,target_id AS id FROM outbox WHERE seq>?1 ORDER BY seq LIMIT ?2`, nil}
 )
 
-// eraseQueued compares the ids too, since a failover may have given a number to another row.
+// emittedMessages is the outbox, with the escaped senders as ids.
+func emittedMessages(d engine.Dialect) queue {
+	return queue{"waiting messages", `SELECT seq AS seq,` + senderOf(d) + ` AS id FROM outbox q WHERE seq>?1 ORDER BY seq LIMIT ?2`, nil}
+}
+
+func senderOf(d engine.Dialect) string { return outboxrow.SQLSender(d, "q.event") }
+
 func eraseQueued(table, owner string) dialects {
+	return eraseOwned(table, func(engine.Dialect) string { return `CAST(q.` + owner + ` AS TEXT)` })
+}
+
+// eraseOwned compares the ids too, since a failover may have given a number to another row. owner is the id of a row q.
+func eraseOwned(table string, owner func(engine.Dialect) string) dialects {
 	begin := `WITH w(seq,id) AS (VALUES {(?,?)}) DELETE FROM ` + table + ` WHERE seq`
-	its := `(SELECT w.seq FROM w WHERE (SELECT CAST(q.` + owner + ` AS TEXT) FROM ` + table + ` q WHERE q.seq=w.seq)=w.id)`
+	its := func(d engine.Dialect) string {
+		return `(SELECT w.seq FROM w WHERE (SELECT ` + owner(d) + ` FROM ` + table + ` q WHERE q.seq=w.seq)=w.id)`
+	}
 	return dialects{
-		engine.SQLite:     plan.NewText("erase", begin+` IN `+its).Chunked(),
-		engine.PostgreSQL: plan.NewText("erase", begin+`=ANY(ARRAY`+its+`)`),
+		engine.SQLite:     plan.NewText("erase", begin+` IN `+its(engine.SQLite)).Chunked(),
+		engine.PostgreSQL: plan.NewText("erase", begin+`=ANY(ARRAY`+its(engine.PostgreSQL)+`)`),
 	}
 }
 
@@ -165,17 +183,23 @@ func affected(results []engine.Result, r *plan.Rows) (n int) {
 	return n
 }
 
-// EraseQueued removes what programs without a fleet have queued for some ids: messages to them, and the
+// EraseQueued removes what programs without a fleet have queued for some ids: messages to and from them, and the
 // children that they have asked for. It goes through both queues, and returns how many rows it has removed.
 func EraseQueued(ctx context.Context, db DB, erased func(id string) bool) (n int, _ error) {
 	traits := db.Engine.Traits()
+	isErasedSender := func(escaped string) bool { return erased(outboxrow.SenderID(escaped)) }
 	for _, of := range []struct {
 		queue
-		erase dialects
-	}{{waitingChildren, eraseSpawns}, {waitingOutbox, eraseOutbox}} {
+		erase    dialects
+		isErased func(id string) bool
+	}{
+		{waitingChildren, eraseSpawns, erased},
+		{waitingOutbox, eraseOutbox, erased},
+		{emittedMessages(traits.Dialect), eraseEmitted, isErasedSender},
+	} {
 		var found []Event
 		err := of.scan(ctx, db, "", func(seq engine.Value, id string) {
-			if erased(id) {
+			if of.isErased(id) {
 				n, _ := seq.Int()
 				found = append(found, Event{n, id})
 			}
@@ -217,5 +241,15 @@ func ForgetLosers(ctx context.Context, db DB) error {
 		return nil
 	}
 	_, err := db.Exec(ctx, []engine.Statement{{Name: "forget", SQL: `DELETE FROM quorate_lost WHERE true`}})
+	return err
+}
+
+// EmptyLog removes the earlier versions of all rows from the files of the embedded engine. The error matches
+// [engine.ErrUnavailable] if another connection still uses the write-ahead log.
+func EmptyLog(ctx context.Context, db DB) error {
+	if db.Engine.Traits().Name != "sqlite" {
+		return nil
+	}
+	_, err := db.Exec(enginectx.EmptyLog.Mark(ctx), nil)
 	return err
 }

@@ -126,6 +126,9 @@ func (e *Erasure) Run(ctx context.Context, db cleanup.DB) (cleanup.Removed, erro
 	e.db, e.pace = db.Throttled(share), minPace
 	e.caller, e.left = callerBehind(ctx), make(map[string]bool)
 	err := e.run(ctx)
+	if err == nil {
+		err = e.emptyLog(e.contextOfReports(ctx))
+	}
 	if err == nil && e.removed != (cleanup.Removed{}) {
 		e.reportSamples(e.contextOfReports(ctx))
 	}

@@ -5,6 +5,7 @@ import (
 	"errors"
 
 	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/store"
 )
 
 func speak(ctx context.Context, s *step, _ none) (none, error) {
@@ -27,6 +28,9 @@ func (w *world) playStreams(f *fleet.Fleet) {
 	w.scene("erase")
 	must(f.Send(w.ctx, "order", "order/erased/1", "split", nil).Await(w.ctx))
 	must(speech.Call(w.ctx, "order/erased/2", none{}, fleet.Once("key")).Await(w.ctx))
+	message := store.Emit{Event: must(store.NewEvent("erased", nil))}
+	sender := &store.Execution{ID: "order/erased/3", DefinitionID: "order", Status: store.StatusDone}
+	must(f.Store().Sync().Commit(w.ctx, &store.Commit{Execution: sender, Emits: []store.Emit{message}}))
 	must(f.ErasePrefix(w.ctx, "order/erased/"))
 	must(f.Erase(w.ctx, "other/running/3"))
 }

@@ -7955,6 +7955,25 @@ WHERE parent IS NOT NULL AND (parent,execution_id) IN (SELECT w.parent,w.id FROM
 -- erase
 WITH w(seq,id) AS (VALUES (?,?))
 DELETE
+FROM outbox
+WHERE seq=ANY(
+  ARRAY(
+    SELECT w.seq
+    FROM w
+    WHERE (
+      SELECT CASE
+        WHEN substr(CAST(q.event AS TEXT),1,19)=chr(123)||'"quorate_sender":"'
+          THEN substr(substr(CAST(q.event AS TEXT),19+1,7801),1,nullif(strpos(substr(CAST(q.event AS TEXT),19+1,7801),'"'),0)-1)
+      END
+      FROM outbox q
+      WHERE q.seq=w.seq
+    )=w.id
+  )
+);
+
+-- erase
+WITH w(seq,id) AS (VALUES (?,?))
+DELETE
 FROM quorate_inbox
 WHERE seq=ANY(ARRAY(SELECT w.seq FROM w WHERE (SELECT CAST(q.execution_id AS TEXT) FROM quorate_inbox q WHERE q.seq=w.seq)=w.id));
 
@@ -14657,7 +14676,32 @@ WHERE definition_id=(SELECT e.definition_id FROM executions e WHERE e.id=quorate
   AND execution_id IN (?);
 
 -- waiting messages
+SELECT count(*) AS n,max(seq) AS last
+FROM (
+  SELECT seq AS seq,
+    CASE
+      WHEN substr(CAST(q.event AS TEXT),1,19)=chr(123)||'"quorate_sender":"'
+        THEN substr(substr(CAST(q.event AS TEXT),19+1,7801),1,nullif(strpos(substr(CAST(q.event AS TEXT),19+1,7801),'"'),0)-1)
+    END AS id
+  FROM outbox q
+  WHERE seq>?1
+  ORDER BY seq
+  LIMIT ?2
+) q;
+
+-- waiting messages
 SELECT count(*) AS n,max(seq) AS last FROM (SELECT seq AS seq,target_id AS id FROM outbox WHERE seq>?1 ORDER BY seq LIMIT ?2) q;
+
+-- waiting messages
+SELECT seq AS seq,
+  CASE
+    WHEN substr(CAST(q.event AS TEXT),1,19)=chr(123)||'"quorate_sender":"'
+      THEN substr(substr(CAST(q.event AS TEXT),19+1,7801),1,nullif(strpos(substr(CAST(q.event AS TEXT),19+1,7801),'"'),0)-1)
+  END AS id
+FROM outbox q
+WHERE seq>?1
+ORDER BY seq
+LIMIT ?2;
 
 -- waiting messages
 SELECT seq AS seq,target_id AS id FROM outbox WHERE seq>?1 ORDER BY seq LIMIT ?2;

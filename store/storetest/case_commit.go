@@ -97,7 +97,7 @@ var commitCases = []storeCase{
 		event := func(i int) string {
 			b, err := c.Emits[i].Event.MarshalJSON()
 			e.must(err)
-			return string(b)
+			return `{"quorate_sender":"x",` + string(b[1:])
 		}
 		want := fmt.Sprintf("outbox:\n  %v\n  %v\nprocessed_events:\n  %v\ntimers:\n  %v\nspawns:\n  %v\ntrace:\n  %v\nquorate_labels:\n  %v\n",
 			testkit.Values(done.Outbox.At(0), "target-a", event(0)), testkit.Values(done.Outbox.At(1), nil, event(1)),

@@ -115,7 +115,7 @@ const (
 	// or may have parked or failed the run. Steps that succeeded do not run again. If the run cannot be
 	// continued, the error matches [store.ErrConflict] and gives the reason.
 	//
-	// Deprecated: Use [ActionMend], which does this too, and also works for jobs and handlers.
+	// [ActionMend] does this too, and also works for jobs and handlers.
 	ActionRetryStep Action = "retry-step"
 	// ActionMend immediately retries whatever is blocking an execution: parked events, events waiting for their
 	// next attempt, or the step that parked or failed a workflow run. It also retries a step or handler that

@@ -46,11 +46,6 @@ type ElectionOptions struct {
 	// Calls are made one at a time, and the campaign does not end until the last one has returned.
 	// Intermediate states may be skipped while OnChange is busy.
 	OnChange func(Change)
-
-	// Retry is used if RetryInterval is zero.
-	//
-	// Deprecated: Set RetryInterval.
-	Retry time.Duration
 }
 
 // Change describes who leads an election after a change. It is passed to
@@ -116,7 +111,7 @@ func (p *Provider) Election(name string, o ElectionOptions) (*Election, error) {
 	}
 	o.Lease = cmp.Or(o.Lease, 15*time.Second)
 	o.RenewDeadline = cmp.Or(o.RenewDeadline, o.Lease*2/3)
-	o.RetryInterval = cmp.Or(o.RetryInterval, o.Retry, o.RenewDeadline/5)
+	o.RetryInterval = cmp.Or(o.RetryInterval, o.RenewDeadline/5)
 	switch {
 	case o.RetryInterval <= 0:
 		return nil, invalid("ElectionOptions.RetryInterval", "is not positive")

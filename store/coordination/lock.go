@@ -29,11 +29,6 @@ type LockOptions struct {
 	// released earlier. Use it for a short job that must not run twice within a period. It must not
 	// exceed Lease. The default is 0.
 	MinHold time.Duration
-
-	// Retry is used if RetryInterval is zero.
-	//
-	// Deprecated: Set RetryInterval.
-	Retry time.Duration
 }
 
 func (o *LockOptions) complete(kind string) error {
@@ -42,7 +37,7 @@ func (o *LockOptions) complete(kind string) error {
 		lease = 15 * time.Second
 	}
 	o.Lease = cmp.Or(o.Lease, lease)
-	o.RetryInterval = cmp.Or(o.RetryInterval, o.Retry, 100*time.Millisecond)
+	o.RetryInterval = cmp.Or(o.RetryInterval, 100*time.Millisecond)
 	switch {
 	case o.Lease < time.Millisecond || o.Lease > maxLease:
 		return invalid(kind+".Lease", "is not between 1 ms and a year")

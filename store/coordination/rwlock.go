@@ -17,11 +17,6 @@ type RWLockOptions struct {
 	RetryInterval time.Duration
 	// KeepAlive renews the lease in the background.
 	KeepAlive bool
-
-	// Retry is used if RetryInterval is zero.
-	//
-	// Deprecated: Set RetryInterval.
-	Retry time.Duration
 }
 
 // RWLock is a named lock that can be held by many readers or by one writer. Create it with
@@ -55,7 +50,7 @@ func (p *Provider) RWLock(name string, opts RWLockOptions) (*RWLock, error) {
 	if err := checkName("read-write lock", name); err != nil {
 		return nil, err
 	}
-	o := LockOptions{Lease: opts.Lease, RetryInterval: opts.RetryInterval, Retry: opts.Retry, KeepAlive: opts.KeepAlive}
+	o := LockOptions{Lease: opts.Lease, RetryInterval: opts.RetryInterval, KeepAlive: opts.KeepAlive}
 	if err := o.complete("RWLockOptions"); err != nil {
 		return nil, err
 	}

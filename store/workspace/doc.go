@@ -11,8 +11,7 @@
 //	for event, err := range ws.Subscribe(ctx, ref, 0) { ... }
 //
 // Use [Store.Transact] for transactions, and [Store.AcquireLease] to give a task to one worker at a
-// time. Some deprecated methods store the data of a "rule", which is a named consumer of the log
-// that your application implements. Use documents for that data instead.
+// time.
 //
 // # Guarantees
 //

@@ -49,7 +49,7 @@ func checkName(field, s string) error { return names.Check(field, s, MaxName) }
 
 // checkStoredName is checkName for reads. Migrated names may have 1,024 bytes, and the kind of
 // a rule's states a prefix as well.
-func checkStoredName(field, s string) error { return names.Check(field, s, 1024+len(statesKindPrefix)) }
+func checkStoredName(field, s string) error { return names.Check(field, s, 1024+len("rules:state:")) }
 
 func (r Ref) checkStored() error {
 	return cmp.Or(checkStoredName("Ref.Tenant", r.Tenant), checkStoredName("Ref.Workspace", r.Workspace))

@@ -1,6 +1,8 @@
 package workspace_test
 
 import (
+	"context"
+	"fmt"
 	"strings"
 	"testing"
 
@@ -11,7 +13,10 @@ import (
 
 func TestMigratedLongNamesCanBeRead(t *testing.T) {
 	ctx, long := t.Context(), strings.Repeat("x", 1024)
-	s := migrated(t, "kind", "scope", "1")
+	s := openStore(t, openEngine(t, ""))
+	must(t, s.Transact(ctx, ref, func(_ context.Context, tx *workspace.Tx) error {
+		return tx.Put("kind", workspace.Document{Name: "scope", Value: []byte("1")})
+	}))
 	appendTo(t, s, ref, "a")
 	must(t, s.SaveCursor(ctx, ref, "consumer", 1))
 	_, err := s.Engine().Exec(ctx, []engine.Statement{
@@ -28,4 +33,14 @@ func TestMigratedLongNamesCanBeRead(t *testing.T) {
 	prints(t, "1 <nil>")(s.HeadSeq(ctx, old))
 	_, err = s.Append(ctx, old, entry("b"))
 	testkit.WantErr(t, err, workspace.ErrInvalid)
+}
+
+// prints returns a function that fails unless its arguments print as want.
+func prints(t *testing.T, want string) func(got ...any) {
+	return func(got ...any) {
+		t.Helper()
+		if text := fmt.Sprintln(got...); text != want+"\n" {
+			t.Errorf("got %swant %s", text, want)
+		}
+	}
 }

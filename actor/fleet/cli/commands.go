@@ -31,9 +31,6 @@ const (
 	many          = 1 << 30
 )
 
-//lint:ignore SA1019 The command retry-step was released, and keeps working as it did.
-const actionRetryStep = fleet.ActionRetryStep
-
 var commands = []command{
 	{name: "status", does: "the depth of each queue, its failures and its workers", flags: "late", run: status,
 		more: "Jobs are counted by state. Other definitions are counted by events and executions.\n" +
@@ -99,7 +96,7 @@ var commands = []command{
 		more: "To retry many at once, use: quorate jobs -state parked,failed -retry\n" +
 			"With ids, this command works like mend. With numbers or filters, it works like replay,\n" +
 			"which leaves out jobs that have ended as failed. For an id that is a number, use mend."},
-	{name: "retry-step", args: "[ID...]", does: "continue workflow runs from the step that failed", flags: changeFilters + " rate yes", max: many, writes: true, run: each(actionRetryStep, "To be retried"),
+	{name: "retry-step", args: "[ID...]", does: "continue workflow runs from the step that failed", flags: changeFilters + " rate yes", max: many, writes: true, run: each(fleet.ActionRetryStep, "To be retried"),
 		more: "The step may be in backoff, or have parked or failed its run. Steps that have\nsucceeded do not run again. A run that was compensated cannot be retried."},
 	{name: "discard", args: "[SEQ...]", does: "delete parked events, or any waiting event by its sequence number", flags: eventFilters + " all rate retrying yes", max: many, writes: true, run: discard,
 		more: "It fails if a sequence number is not found. Cancelling a parked job by its id removes\n" +

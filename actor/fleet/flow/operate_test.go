@@ -99,7 +99,7 @@ func TestRetryStep(t *testing.T) {
 			}
 			fixed.Store(true)
 			before := len(s.calls())
-			err = f.Do(ctx, actionRetryStep, store.Summary{ID: c.id})
+			err = f.Do(ctx, fleet.ActionRetryStep, store.Summary{ID: c.id})
 			f.Wait()
 			ran, status := fmt.Sprint(s.calls()[before:]), f.Execution(c.id).Status
 			if c.refusal == "" && (err != nil || ran != "[pay]" || status != store.StatusDone || len(f.Waiting(c.id)) > 0) ||

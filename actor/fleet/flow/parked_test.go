@@ -17,7 +17,7 @@ import (
 
 func retryRun(t *testing.T, f *fleet.Fleet, id string) {
 	t.Helper()
-	must(t, f.Do(t.Context(), actionRetryStep, store.Summary{ID: id}))
+	must(t, f.Do(t.Context(), fleet.ActionRetryStep, store.Summary{ID: id}))
 }
 
 // Whatever a deployment has put before an Undo makes the function return without registering it.

@@ -16,10 +16,7 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-//lint:ignore SA1019 The action was released, and has to keep working.
-const actionRetryStep = fleet.ActionRetryStep
-
-var secondTries = []fleet.Action{fleet.ActionMend, actionRetryStep, fleet.ActionRestart}
+var secondTries = []fleet.Action{fleet.ActionMend, fleet.ActionRetryStep, fleet.ActionRestart}
 
 // tryAgain applies an action to the failed run "x".
 func tryAgain(t *testing.T, f *fleet.Fleet, a fleet.Action) (refusal error) {
@@ -136,7 +133,7 @@ func TestSecondTryGetsWhatWasSentMeanwhile(t *testing.T) {
 	for _, action := range secondTries {
 		t.Run(fmt.Sprint(action), func(t *testing.T) {
 			engines := everywhere
-			if action == actionRetryStep {
+			if action == fleet.ActionRetryStep {
 				engines = inMemory
 			}
 			engines(t, func(t *testing.T, eng engine.Engine) {

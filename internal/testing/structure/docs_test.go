@@ -97,7 +97,7 @@ func TestDocsListEveryOption(t *testing.T) {
 	for _, dir := range []string{"actor", "actor/fleet", "actor/fleet/flow", "actor/fleet/monitor", "client", "store", "store/sqlite", "store/postgres", "store/coordination", "store/workspace"} {
 		options := 0
 		for name, text := range files {
-			if path.Dir(name) != dir || path.Base(name) == "deprecated.go" || strings.HasSuffix(name, "_test.go") {
+			if path.Dir(name) != dir || strings.HasSuffix(name, "_test.go") {
 				continue
 			}
 			for _, rest := range strings.Split(text, "\nfunc With")[1:] {

@@ -117,7 +117,7 @@ func TestReaderChangesNothing(t *testing.T) {
 		isReader.Store(true)
 		before := p.get("?view=list")
 		p.crawl(func(page string) { lacks(t, page, `method="post"`, `type="checkbox"`) })
-		for _, do := range []string{"retry-rows", "cancel-rows", "delete-rows", "retry-jobs", "cancel-jobs", "delete-jobs"} {
+		for _, do := range []string{"retry-rows", "cancel-rows", "delete-rows"} {
 			p.ask(form("/", "sure=yes&do="+do+ticks), http.StatusForbidden)
 			p.get("?sure=yes&do=" + do + ticks)
 		}

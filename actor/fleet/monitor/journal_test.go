@@ -34,12 +34,12 @@ func TestWorkflowStepsAndRetry(t *testing.T) {
 		f.Send("trip", "t", fleet.Start, nil)
 		wants(t, v.get("?id=t"), "last error: &lt;declined&gt;", `<rect class="gave-up"`, `value="mend"`, "Steps left out: 3.")
 		broken.Store(false)
-		v.post("do=retry-step&id=t")
+		v.post("do=mend&id=t")
 		f.Wait()
-		wants(t, v.ask(form("/", "do=retry-step&id=t"), http.StatusConflict).Body.String(), "cannot be retried: it is done")
+		wants(t, v.ask(form("/", "do=mend&id=t"), http.StatusConflict).Body.String(), "cannot be mended: it is done")
 		page := v.get("?id=t")
-		wants(t, page, "&lt;hotel&gt;", "hidden in trip", `<rect class="retried"`, "retry-step trip t")
-		if strings.Contains(page, "secret") || strings.Count(page, "retry-step") != 1 {
+		wants(t, page, "&lt;hotel&gt;", "hidden in trip", `<rect class="retried"`, "mend trip t")
+		if strings.Contains(page, "secret") || strings.Count(page, "mend") != 1 {
 			t.Errorf("want no secret, no button and one audit record:\n%s", page)
 		}
 	}, monitor.WithData(redact))

@@ -78,16 +78,13 @@ var tickedDeeds = []deed{
 	{"delete-rows", "Delete", meaningOfDelete, "Deleted", "job", true},
 }
 
-// tickedActions are what the audit log calls those, and what [tickedIDDeeds] do to an id.
+// tickedActions are what the audit log calls those.
 var tickedActions = map[string]fleet.Action{
 	"retry-rows":  fleet.ActionMend,
-	"retry-jobs":  fleet.ActionMend,
 	"run-rows":    fleet.ActionMend,
 	"cancel-rows": fleet.ActionCancel,
-	"cancel-jobs": fleet.ActionCancel,
 	"rerun-rows":  fleet.Action(jobaction.Rerun),
 	"delete-rows": fleet.ActionDelete,
-	"delete-jobs": fleet.ActionDelete,
 }
 
 // checkTickedForm allows the fields that name the view to return to.
@@ -108,9 +105,6 @@ func (r *request) checkTickedForm() error {
 }
 
 func (r *request) tickedJobs(d *deed) (*target, error) {
-	if slices.Contains(tickedIDDeeds, *d) {
-		return r.tickedIDs(d)
-	}
 	var ticks []tick
 	var q joblist.Query
 	for _, text := range slices.Compact(slices.Sorted(slices.Values(r.values["job"]))) {

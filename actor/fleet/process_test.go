@@ -11,9 +11,9 @@ import (
 	"go.uber.org/goleak"
 
 	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/internal/testing/childprocess"
 	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store"
-	"github.com/quorate/quorate/store/storetest/childprocess"
 )
 
 // childEnv holds the database on which this process is to run a fleet, if it is a child.

@@ -3,7 +3,7 @@ package faults
 import (
 	"testing"
 
-	"github.com/quorate/quorate/store/storetest/childprocess"
+	"github.com/quorate/quorate/internal/testing/childprocess"
 	"go.uber.org/goleak"
 )
 

@@ -19,11 +19,11 @@ import (
 	_ "github.com/ncruces/go-sqlite3/driver" // an own connection to the file
 
 	"github.com/quorate/quorate/actor"
+	"github.com/quorate/quorate/internal/testing/childprocess"
 	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 	"github.com/quorate/quorate/store/sqlite"
-	"github.com/quorate/quorate/store/storetest/childprocess"
 )
 
 // child does a task on a file.

@@ -12,7 +12,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/internal/base/retry"
-	"github.com/quorate/quorate/store/storetest/childprocess"
+	"github.com/quorate/quorate/internal/testing/childprocess"
 )
 
 // TestCO05_PausedLeader stops a leader for three leases, with a rival and without

@@ -11,8 +11,8 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/internal/base/retry"
+	"github.com/quorate/quorate/internal/testing/childprocess"
 	"github.com/quorate/quorate/store/engine"
-	"github.com/quorate/quorate/store/storetest/childprocess"
 )
 
 // TestCO05_PausedHolder stops a holder, which is kept alive, for longer than its

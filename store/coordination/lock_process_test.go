@@ -10,10 +10,10 @@ import (
 	"testing"
 	"time"
 
+	"github.com/quorate/quorate/internal/testing/childprocess"
 	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store/engine"
 	"github.com/quorate/quorate/store/sqlite"
-	"github.com/quorate/quorate/store/storetest/childprocess"
 )
 
 func child(task string, in *bufio.Scanner) (string, error) {

@@ -10,7 +10,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/quorate/quorate/store/storetest/childprocess"
+	"github.com/quorate/quorate/internal/testing/childprocess"
 )
 
 // childOwn takes one of everything for an hour, and does nothing more.

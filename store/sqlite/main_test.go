@@ -8,9 +8,9 @@ import (
 
 	"go.uber.org/goleak"
 
+	"github.com/quorate/quorate/internal/testing/childprocess"
 	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store/engine"
-	"github.com/quorate/quorate/store/storetest/childprocess"
 )
 
 func TestMain(m *testing.M) {

@@ -10,8 +10,8 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/internal/base/faketime"
+	"github.com/quorate/quorate/internal/testing/childprocess"
 	"github.com/quorate/quorate/store/engine"
-	"github.com/quorate/quorate/store/storetest/childprocess"
 )
 
 // listen listens to a channel until the test ends, and returns where its wake-ups arrive.

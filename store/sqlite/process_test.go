@@ -15,8 +15,8 @@ import (
 	"testing"
 	"time"
 
+	"github.com/quorate/quorate/internal/testing/childprocess"
 	"github.com/quorate/quorate/store/engine"
-	"github.com/quorate/quorate/store/storetest/childprocess"
 )
 
 func yield() { runtime.Gosched() }

@@ -10,9 +10,9 @@ import (
 
 	"go.uber.org/goleak"
 
+	"github.com/quorate/quorate/internal/testing/childprocess"
 	"github.com/quorate/quorate/store/engine"
 	"github.com/quorate/quorate/store/sqlite"
-	"github.com/quorate/quorate/store/storetest/childprocess"
 	"github.com/quorate/quorate/store/workspace"
 )
 

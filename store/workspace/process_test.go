@@ -13,8 +13,8 @@ import (
 	"testing"
 	"time"
 
+	"github.com/quorate/quorate/internal/testing/childprocess"
 	"github.com/quorate/quorate/store/sqlite"
-	"github.com/quorate/quorate/store/storetest/childprocess"
 	"github.com/quorate/quorate/store/workspace"
 )
 

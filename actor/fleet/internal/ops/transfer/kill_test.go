@@ -18,6 +18,7 @@ import (
 
 	"github.com/quorate/quorate/actor"
 	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/internal/testing/childprocess"
 	"github.com/quorate/quorate/internal/testing/compat"
 	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store"
@@ -25,7 +26,6 @@ import (
 	"github.com/quorate/quorate/store/engine"
 	"github.com/quorate/quorate/store/postgres"
 	"github.com/quorate/quorate/store/sqlite"
-	"github.com/quorate/quorate/store/storetest/childprocess"
 )
 
 var orderCount = flag.Int("orders", 30, "orders in the fleet that is copied; every tenth has a child and a parked event")

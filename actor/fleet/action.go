@@ -59,8 +59,6 @@ const StatusQueued store.Status = record.StatusQueued
 //   - ActionMend cannot retry a failed job if a later job is about to reuse its id. Use [Fleet.MendJob] instead.
 //   - A failed job cannot be retried if its input was too large to keep. Work that succeeded or was cancelled
 //     cannot be retried either, nor can an execution that a handler has ended. Send the work again.
-//   - While a worker of release 0.5 runs the definition, a hung handler cannot be retried if its process does not
-//     own the execution. Restart the process that the error names.
 //
 // # What a failed run keeps
 //

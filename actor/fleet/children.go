@@ -65,7 +65,7 @@ func (s step) Spawn(definition string, data any) (id string) { return s.to.Spawn
 // parent does not cancel those earlier jobs.
 func SpawnAs[S, In, Out any](s *Step[S], child *Method[In, Out], id string, in In) {
 	to := hidden.Of(child)
-	s.to.SpawnTyped(&to.Fleet.process, effects.Address{Definition: to.Definition, ID: id, Kind: to.Kind}, in)
+	s.to.SpawnTyped(effects.Address{Definition: to.Definition, ID: id, Kind: to.Kind}, in)
 }
 
 // Running returns the number of children that have not ended. To wait for all children, check in the

@@ -301,35 +301,6 @@ func TestChildrenWithLargeResults(t *testing.T) {
 	}, fleet.WithStore(actor.WithStore(store.WithLimits(store.Limits{MaxState: limit}))))
 }
 
-func TestChildrenStayInlineBesideAnEarlierRelease(t *testing.T) {
-	on(t, func(t *testing.T, source engine.Source) {
-		f := open(t, source)
-		defineFamily(f)
-		run(t, f)
-		spawn := func(n int, wantRows bool) {
-			t.Helper()
-			was, _ := load(t, f, "a")
-			send(t, f, "a", "spawn", spawnRequest{"elsewhere", n, false})
-			until(t, "it has spawned", func() bool { x, _ := load(t, f, "a"); return x.Version > was.Version })
-			if rows := storedChildren(t, f, "a"); (rows > 0) != wantRows {
-				t.Fatalf("%d children are in rows", rows)
-			}
-		}
-		spawn(1, false)
-		// Its lease has just ended, so it takes no slots.
-		execute(t, f, engine.Statement{Args: []engine.Value{engine.Now(-time.Second)},
-			SQL: `INSERT INTO quorate_rwlock_holders(name,kind,token,version,lease_us,deadline_us,generation) VALUES('~fleet/order','r','OLD@',1,1,?,0) ON CONFLICT DO NOTHING`})
-		spawn(manyChildren, false)
-		must(t, f.Pause(t.Context(), "order"))
-		execute(t, f, engine.Statement{SQL: `DELETE FROM quorate_rwlock_holders WHERE token='OLD@'`})
-		time.Sleep(16 * time.Second)
-		must(t, f.Unpause(t.Context(), "order"))
-		spawn(1, false) // it may not have noticed the end of the pause
-		time.Sleep(16 * time.Second)
-		spawn(1, true)
-	})
-}
-
 func TestReadsOfChildrenFail(t *testing.T) {
 	onSQLite(t, func(t *testing.T, eng engine.Engine) {
 		var fail atomic.Int64

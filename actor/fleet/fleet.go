@@ -358,7 +358,7 @@ func (f *Fleet) Run(ctx context.Context) error {
 		return cmp.Or(context.Cause(ctx), fmt.Errorf("run fleet: %w", err))
 	}
 	cfg := worker.Config{Lease: f.options.lease, Grace: f.options.grace, Concurrency: f.options.concurrency}
-	cfg.BackgroundLoops = append(cfg.BackgroundLoops, f.reportSuccesses, f.warnOfWorkersWithoutHistory)
+	cfg.BackgroundLoops = append(cfg.BackgroundLoops, f.reportSuccesses)
 	if _, tellsTrouble := f.store.Sync().Engine().(engine.Troubled); tellsTrouble {
 		cfg.BackgroundLoops = append(cfg.BackgroundLoops, f.announceFull)
 	}

@@ -3,17 +3,12 @@ package fleet
 import (
 	"context"
 	"fmt"
-	"maps"
 	"math"
-	"slices"
 
-	"github.com/quorate/quorate/actor/fleet/internal/data/lookup"
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/actor/fleet/internal/tables"
 	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/internal/base/names"
-	"github.com/quorate/quorate/internal/base/retry"
-	"github.com/quorate/quorate/internal/sql/cleanup"
 	"github.com/quorate/quorate/store"
 )
 
@@ -27,9 +22,6 @@ const maxHistory = 10_000
 //
 // Failed jobs are kept for their retention period, with or without WithHistory. If no retention is set, each id
 // keeps its latest 100 failed jobs, or n if that is more, and the removal of an older one is logged.
-//
-// Workers of release 0.5 keep no job history. [Fleet.Run] logs a warning if it finds such a worker in the
-// fleet.
 //
 // Pass WithHistory to [Job] or [Periodic]. Job panics if you also pass [WithoutRecord]. If you pass WithHistory to
 // [Open] or [New], it sets the default for all jobs that do not use WithoutRecord.
@@ -75,28 +67,6 @@ func (o *options) settleJobOptions(defaults jobOptions) error {
 	o.history = max(0, o.history)
 	o.unparked = o.unparked || defaults.unparked && mayEndAsFailed
 	return nil
-}
-
-// warnOfWorkersWithoutHistory names the jobs whose options count on earlier jobs, and which a worker of release 0.5 runs too.
-// One look is enough, since no such worker can start on the tables of this release.
-func (f *Fleet) warnOfWorkersWithoutHistory(ctx context.Context) {
-	var affected []string
-	for _, name := range slices.Sorted(maps.Keys(f.definitions)) {
-		if d := f.definitions[name]; d.history <= 1 && !d.unparked {
-			continue
-		}
-		hasOldWorker, err := lookup.HasMemberBefore8(ctx, f.store.Sync(), record.SlotsOf(name))
-		for err != nil && retry.Sleep(ctx, cleanup.Interval) { // the worker reports the same trouble with the same table
-			hasOldWorker, err = lookup.HasMemberBefore8(ctx, f.store.Sync(), record.SlotsOf(name))
-		}
-		if hasOldWorker {
-			affected = append(affected, name)
-		}
-	}
-	if len(affected) > 0 {
-		f.options.log.Warn("fleet: a worker of release 0.5 or earlier runs jobs that have WithHistory or WithoutParking; until it stops, "+
-			"its next job at an id replaces the last one, also a failed one, and its retention removes the id's earlier jobs", "definitions", affected)
-	}
 }
 
 // History returns the finished jobs that are stored for an id, newest first. These are the most recent job,

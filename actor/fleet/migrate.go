@@ -3,8 +3,6 @@ package fleet
 import (
 	"encoding/json"
 	"fmt"
-	"sync/atomic"
-	"time"
 
 	"github.com/quorate/quorate/actor/fleet/internal/effects"
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
@@ -16,8 +14,6 @@ import (
 // migrations lead from each version of a definition's state to the next.
 type migrations struct {
 	steps []func(*store.Object) error
-	// heeded tells that all processes of the definition look at a state's version.
-	heeded atomic.Bool
 }
 
 // Migrate registers a function that upgrades a stored state to the given version from the version before it. States
@@ -73,19 +69,19 @@ func (m *migrations) versionOf(x *store.Execution) (int, error) {
 	return int(version), err
 }
 
-// apply brings x to the latest version, and reports whether it had another. A new state needs no change.
-func (m *migrations) apply(x *store.Execution, isNew bool) (changed bool, err error) {
+// apply brings x to the latest version. A new state needs no change.
+func (m *migrations) apply(x *store.Execution, isNew bool) error {
 	version, err := m.versionOf(x)
 	if err != nil || version == len(m.steps) {
-		return false, err
+		return err
 	}
 	for i := version; i < len(m.steps) && !isNew; i++ {
 		if err := fault.Safely(func() error { return m.steps[i](&x.Context) }); err != nil {
-			return false, fmt.Errorf("migrate the state to version %d: %w", i+1, err)
+			return fmt.Errorf("migrate the state to version %d: %w", i+1, err)
 		}
 	}
 	record.StateVersion.Set(x, int64(len(m.steps)))
-	return true, nil
+	return nil
 }
 
 // view returns a stored execution at the latest version, and leaves x as it is.
@@ -93,28 +89,15 @@ func (m *migrations) view(x *store.Execution) (*store.Execution, error) {
 	if len(m.steps) > 0 {
 		x = x.Clone()
 	}
-	_, err := m.apply(x, !record.HasStarted(x) || record.HasNoState(x))
-	return x, err
+	return x, m.apply(x, !record.HasStarted(x) || record.HasNoState(x))
 }
 
 // migrate prepares the state for a step's handler.
 func (d *definition) migrate(s *effects.Step) error {
 	m, x := &d.migrations, s.Commit.Execution
-	changed, err := m.apply(x, record.TakeNoState(x) || s.First)
-	if err != nil {
+	if err := m.apply(x, record.TakeNoState(x) || s.First); err != nil {
 		return fault.Mismatch(fmt.Errorf("%w: %w", statejson.ErrMismatch, err))
 	}
-	if !changed || m.heeded.Load() {
-		return nil
-	}
-	// Releases before store schema 4 would take a migrated state for an old one. They cannot start again.
-	switch old, err := s.HasOldMember(); {
-	case err != nil:
-		return fault.Unreachable(err)
-	case old:
-		return fmt.Errorf("the state cannot be migrated while an older release of Quorate runs its definition: %w", Again(5*time.Second))
-	}
-	m.heeded.Store(true)
 	return nil
 }
 

@@ -10,7 +10,6 @@ import (
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/fleettest"
 	"github.com/quorate/quorate/actor/fleet/flow"
-	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -188,31 +187,5 @@ func TestOperatorsEndAChildBeforeItReusesAnID(t *testing.T) {
 			must(t, act(id+"/j", in.Waiting[0].Seq))
 			wantRunError(t, w, id, flow.ErrCancelled, id)
 		}
-	})
-}
-
-func TestChosenIDWaitsForTheEndOfAnUpgrade(t *testing.T) {
-	inMemory(t, func(t *testing.T, eng engine.Engine) {
-		parents := open(t, eng)
-		w := flow.Define(parents, "w", func(r *flow.Run, _ string) (string, error) {
-			return flow.SpawnAs(r, "job", fleet.NewMethod[string, string](parents, "job", fleet.Start), "j", "in").Await()
-		})
-		run(t, parents)
-		time.Sleep(time.Second)
-		exec := func(sql string) {
-			_, err := eng.Exec(t.Context(), []engine.Statement{{SQL: sql}})
-			must(t, err)
-		}
-		exec(fmt.Sprintf("INSERT INTO quorate_rwlock_holders VALUES('~fleet/job','r','v2.OLD+1elj4lt9m0dut~vm:7@host',1,3600000000,%d,0)", time.Now().Add(time.Hour).UnixMicro()))
-		startRun(t, w, "x", "")
-		time.Sleep(25 * time.Second)
-		if _, err := parents.Inspect(t.Context(), "j"); !errors.Is(err, store.ErrNotFound) {
-			t.Fatalf("the child beside an old process: %v", err)
-		}
-		exec("DELETE FROM quorate_rwlock_holders WHERE token='v2.OLD+1elj4lt9m0dut~vm:7@host'")
-		jobs := open(t, eng)
-		fleet.Job(jobs, "job", func(_ context.Context, in string) (string, error) { return in, nil })
-		run(t, jobs)
-		wantResult(t, w, "x", "in")
 	})
 }

@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"time"
 
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/actor/fleet/internal/process"
@@ -28,24 +27,14 @@ func (s *Step) CheckID(id string) error {
 	return cmp.Or(process.ErrIfOwn(id), hidden.Of(s.Family.store).Check(nil, []store.Send{probe}))
 }
 
-// upgradePause is how long a step waits before it looks again whether an upgrade has ended.
-const upgradePause = 10 * time.Second
-
 // SpawnAs starts a child at an id that [Step.CheckID] accepts. It does nothing if it returns an error: [record.ErrTaken] if a child
-// with that id runs, or one that lets the event wait. Release 0.3 would let a start at a taken id go unanswered.
-func (s *Step) SpawnAs(p *process.Process, definition, id string, data any) error {
+// with that id runs, or one that lets the event wait.
+func (s *Step) SpawnAs(definition, id string, data any) error {
 	s.CatchUp()
 	if _, found := s.twin(definition, id, data); found {
 		return nil
 	}
 	x := s.Commit.Execution
-	for _, name := range [...]string{definition, x.DefinitionID} {
-		if waits, err := p.HasPreviousRelease(s.Family.ctx, name); err != nil {
-			return fault.Unreachable(err)
-		} else if waits {
-			return fmt.Errorf("a child at a chosen id waits until no process of release 0.3 runs %q: %w", name, fault.Again(upgradePause))
-		}
-	}
 	if _, runs, err := s.RunningChild(id); err != nil {
 		return err
 	} else if runs {
@@ -58,14 +47,14 @@ func (s *Step) SpawnAs(p *process.Process, definition, id string, data any) erro
 }
 
 // SpawnTyped is SpawnAs for a handler, with any input.
-func (s *Step) SpawnTyped(p *process.Process, to Address, in any) {
+func (s *Step) SpawnTyped(to Address, in any) {
 	data, err := record.Pack(in)
 	if to.Kind != record.StartKind {
 		err = &store.InvalidError{Field: "method", Reason: "is not of the kind " + record.StartKind}
 	}
 	if err = fault.Permanent(cmp.Or(err, s.CheckID(to.ID))); err == nil {
 		s.checkFields(in)
-		err = s.SpawnAs(p, to.Definition, to.ID, data)
+		err = s.SpawnAs(to.Definition, to.ID, data)
 	}
 	if err == record.ErrTaken {
 		err = fault.Permanent(errors.New("a child with that id still runs"))

@@ -161,14 +161,14 @@ func (f *Family) overlay(rows, changes []store.ChildRow) []store.ChildRow {
 	return rows
 }
 
-// Save adds the changes to a commit. mayMove is asked before children move to rows.
-func (f *Family) Save(c *store.Commit, mayMove func() bool) {
+// Save adds the changes to a commit. mayMove lets children move to rows when they are too many for their parent.
+func (f *Family) Save(c *store.Commit, mayMove bool) {
 	if !f.changed {
 		return
 	}
 	x, rows := c.Execution, f.overlay(nil, nil)
 	if f.stored == 0 && len(f.earlier) == 0 { // an object holds an id only once
-		if object, err := f.object(rows); err == nil && (len(object.Raw()) <= maxInline || !mayMove()) {
+		if object, err := f.object(rows); err == nil && (len(object.Raw()) <= maxInline || !mayMove) {
 			x.Children = object
 			return
 		}

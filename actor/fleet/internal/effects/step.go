@@ -12,7 +12,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/quorate/quorate/actor/fleet/internal/data/lookup"
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/actor/fleet/internal/process"
 	"github.com/quorate/quorate/actor/fleet/internal/rules/asked"
@@ -259,11 +258,6 @@ func (s *Step) Ended() {
 	}
 	s.TellParent()
 	s.AnswerCallers()
-}
-
-// HasOldMember reports whether a release before store schema 4 runs the execution's definition.
-func (s *Step) HasOldMember() (bool, error) {
-	return lookup.HasOldMember(s.Family.ctx, s.Family.store, record.SlotsOf(s.Commit.Execution.DefinitionID))
 }
 
 // The rest is for code that reaches its step through a context.

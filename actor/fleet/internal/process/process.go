@@ -36,10 +36,9 @@ type Process struct {
 	Reject   func(code, message string) error
 	Rejected func(error) *Rejection
 
-	Questions       Questions
-	NewMarkers      NewMarkers
-	withoutPrevious sync.Map // by definition, when HasPreviousRelease last found none
-	mistakes        sync.Map // those that were logged
+	Questions  Questions
+	NewMarkers NewMarkers
+	mistakes   sync.Map // those that were logged
 
 	// Successes are those of jobs without a record.
 	Successes *cleanup.Successes
@@ -48,7 +47,6 @@ type Process struct {
 	Streams stream.Hub
 	// MayHaveCallers is true once the process has handlers for calls, or has answered a call.
 	MayHaveCallers atomic.Bool
-	upgrade        upgradeWatch
 
 	// BundlesSlots lets the next worker take one lease for all slots of a definition. Only package fleettest sets it.
 	BundlesSlots atomic.Bool

@@ -5,7 +5,6 @@ import (
 	"sync"
 	"time"
 
-	"github.com/quorate/quorate/actor/fleet/internal/data/lookup"
 	"github.com/quorate/quorate/actor/fleet/internal/data/replies"
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/store"
@@ -58,17 +57,4 @@ func (p *Process) forwardReplies(ctx context.Context, dropped []*store.InboxEntr
 	if err != nil {
 		p.Log.Warn("fleet: failed to wake workflow runs whose calls were answered; they will get the replies late", "execution", runs[0].ID, "error", err)
 	}
-}
-
-// HasPreviousRelease reports whether a process of release 0.3 runs a definition. Such a one cannot start any
-// more, but comes back after a pause of the definition; so a no is remembered only for a minute.
-func (p *Process) HasPreviousRelease(ctx context.Context, definition string) (bool, error) {
-	if at, ok := p.withoutPrevious.Load(definition); ok && time.Since(at.(time.Time)) < time.Minute {
-		return false, nil
-	}
-	has, err := lookup.HasPreviousRelease(ctx, p.Store.Sync(), record.SlotsOf(definition))
-	if !has && err == nil {
-		p.withoutPrevious.Store(definition, time.Now())
-	}
-	return has, err
 }

@@ -4,11 +4,8 @@ import (
 	"context"
 	"errors"
 	"slices"
-	"sync"
-	"time"
 
 	"github.com/quorate/quorate/actor"
-	"github.com/quorate/quorate/actor/fleet/internal/data/lookup"
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/actor/fleet/internal/report/overtime"
 	"github.com/quorate/quorate/store"
@@ -21,18 +18,14 @@ type setting struct {
 
 // Paused returns the definitions that are paused.
 func (p *Process) Paused(ctx context.Context) ([]string, error) {
-	s, _, err := p.settings(ctx)
-	return s.Paused, err
-}
-
-func (p *Process) settings(ctx context.Context) (s setting, version int64, err error) {
+	var s setting
 	x, err := p.Store.Load(ctx, record.SettingsID).Await(ctx)
 	if err == nil {
-		version, err = x.Version, x.Context.Decode(&s)
+		err = x.Context.Decode(&s)
 	} else if errors.Is(err, store.ErrNotFound) {
 		err = nil
 	}
-	return s, version, err
+	return s.Paused, err
 }
 
 // SetPaused pauses a definition, or lets it go on.
@@ -64,42 +57,4 @@ func (p *Process) setPaused(ctx context.Context, definition string, paused bool)
 			return err
 		}
 	}
-}
-
-// rejoinTime is ample for a process to take part in a definition again after a pause.
-const rejoinTime = 15 * time.Second
-
-// upgradeWatch remembers when a process of an earlier release may last have been there.
-type upgradeWatch struct {
-	mu    sync.Mutex
-	looks map[string]upgradeLook // by definition
-}
-
-type upgradeLook struct {
-	settingsVersion int64
-	doubted         time.Time
-}
-
-// IsUpgraded reports whether all processes that run a definition know store schema 4. Others cannot
-// start any more, but may still run; and a pause hides them until they have noticed its end. Where
-// the database does not tell, the answer is no.
-func (p *Process) IsUpgraded(ctx context.Context, definition string) bool {
-	old, err := lookup.HasOldMember(ctx, p.Store.Sync(), record.SlotsOf(definition))
-	if err != nil {
-		return false
-	}
-	set, version, err := p.settings(ctx)
-	if err != nil {
-		return false
-	}
-	w := &p.upgrade
-	w.mu.Lock()
-	defer w.mu.Unlock()
-	if old || version != w.looks[definition].settingsVersion || slices.Contains(set.Paused, definition) {
-		if w.looks == nil {
-			w.looks = make(map[string]upgradeLook)
-		}
-		w.looks[definition] = upgradeLook{version, time.Now()}
-	}
-	return time.Since(w.looks[definition].doubted) > rejoinTime
 }

@@ -205,7 +205,6 @@ func (c *Core) addEvent(m *mailbox, e *store.InboxEntry, stale bool) inboxrow.Cl
 	info.priority = record.PriorityOf(&e.Event)
 	info.definesPriority = info.hasOwnPriority() || isTimerRow(e) || e.Event.Kind == inboxrow.StartKind
 	info.isCleanup = isCleanup(e)
-	info.dependsOnDueTime = m.slot.def.dependsOnDueTime(e)
 	info.readAhead = e.At.After(c.now)
 	m.recordEventSize(feed.SizeOf(e))
 

@@ -53,19 +53,6 @@ func isReplaceableTimer(e *store.InboxEntry) bool {
 	return e.Name != "" && record.IsReplaceable(&e.Event)
 }
 
-// dependsOnDueTime reports whether the handling of e depends on its due time, as with a workflow's timeout. A job's
-// start event does not count, because losing its due time costs at most one more run of a unique job.
-func (d *definition) dependsOnDueTime(e *store.InboxEntry) bool {
-	// The values of At up to DelegatedAt are not due times, but mark the kind of row.
-	hasDueTime := e.At.After(inboxrow.DelegatedAt)
-	startsJob := d.Job && !isTimerRow(e)
-	return hasDueTime && !startsJob
-}
-
-// AllowTimerOffers reports that all processes that run a definition can see the due time of a delegated event, so that
-// events which depend on it may be offered. Processes of release 0.5 cannot see it.
-func (c *Core) AllowTimerOffers(definition string) { c.definitions[definition].offersTimers = true }
-
 // mayBeOffered reports whether firstEvent, the first event of the waiting mailbox m, may be offered to other processes.
 // It may not if it is already delegated, may have crashed a process, cannot run until its execution is resumed or
 // another program takes it, or would change its meaning by being delegated.
@@ -73,10 +60,8 @@ func (m *mailbox) mayBeOffered(firstEvent *item) bool {
 	info := &firstEvent.Value
 	reason := m.holdReasonFor(firstEvent.Seq)
 	isHeld := reason == Suspended || reason == AwaitsOtherProgram
-	wouldLoseDueTime := info.dependsOnDueTime && !m.slot.def.offersTimers
-	mustStay := info.staysWithOwner || wouldLoseDueTime
 	mayHaveCrashed := info.crashScore > 0
-	return !info.delegated && !mayHaveCrashed && !isHeld && !mustStay
+	return !info.delegated && !mayHaveCrashed && !isHeld && !info.staysWithOwner
 }
 
 // isOpenOffer reports whether the event is delegated, and no process has started it. A process that steals an offer

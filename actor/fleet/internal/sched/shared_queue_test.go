@@ -122,30 +122,27 @@ func TestWhatStaysWithItsOwner(t *testing.T) {
 		_ = e.Event.Meta.Set(inboxrow.Replaceable, true)
 	}
 	for name, c := range map[string]struct {
-		change                   func(*store.InboxEntry)
-		always, besideOldWorkers bool
+		change func(*store.InboxEntry)
+		stays  bool
 	}{
 		"plain":           {change: func(*store.InboxEntry) {}},
 		"retry":           {change: func(e *store.InboxEntry) { e.Attempts, e.RetryAt = 1, now }},
 		"put off":         {change: func(e *store.InboxEntry) { e.RetryAt = now }},
 		"replay":          {change: func(e *store.InboxEntry) { e.At, e.Replayed = inboxrow.UrgentAt, true }},
-		"delayed":         {change: func(e *store.InboxEntry) { e.At = now.Add(time.Second) }, besideOldWorkers: true},
+		"delayed":         {change: func(e *store.InboxEntry) { e.At = now.Add(time.Second) }},
 		"delayed job":     {change: func(e *store.InboxEntry) { e.At = now.Add(time.Second) }},
-		"timer of a job":  {change: timer, besideOldWorkers: true},
-		"timer":           {change: timer, besideOldWorkers: true},
-		"debounce":        {change: debounce, always: true, besideOldWorkers: true},
-		"cancel":          {change: urgent(record.CancelKind), always: true},
+		"timer of a job":  {change: timer},
+		"timer":           {change: timer},
+		"debounce":        {change: debounce, stays: true},
+		"cancel":          {change: urgent(record.CancelKind), stays: true},
 		"cancel of a run": {change: urgent(record.CancelKind)},
-		"wake of a run":   {change: urgent(record.WakeKind), always: true},
+		"wake of a run":   {change: urgent(record.WakeKind), stays: true},
 	} {
 		e := event(1, "order", "a")
 		c.change(&e)
 		d := &definition{Definition: Definition{Job: strings.HasSuffix(name, "job"), Workflow: strings.HasSuffix(name, "run")}}
-		if got := d.staysWithOwner(&e); got != c.always {
-			t.Errorf("%s: it stays: %t, want %t", name, got, c.always)
-		}
-		if got := d.dependsOnDueTime(&e); got != c.besideOldWorkers {
-			t.Errorf("%s: it goes by its due time: %t, want %t", name, got, c.besideOldWorkers)
+		if got := d.staysWithOwner(&e); got != c.stays {
+			t.Errorf("%s: it stays: %t, want %t", name, got, c.stays)
 		}
 	}
 }

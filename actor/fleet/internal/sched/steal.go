@@ -40,7 +40,6 @@ const (
 type offerState struct {
 	offers             []*mailbox // the mailboxes whose offers may still be open
 	startedAtLastRound int64      // tasksStarted when the next round of offers was planned
-	offersTimers       bool       // all processes can see a delegated event's due time, so timers may be offered
 }
 
 // hasPeers reports whether the definition can share work with other processes. That takes a slot that this process does

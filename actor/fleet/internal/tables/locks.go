@@ -15,14 +15,6 @@ import (
 // Locks is quorate_locks and quorate_rwlock_holders. Package coordination writes them; these reads find the fleets' processes.
 type Locks struct{ Store *store.Store }
 
-// Members returns the tokens of those who take part in the slots of that name.
-func (t Locks) Members(ctx context.Context, slots string) ([]string, error) {
-	// A member whose lease has just ended may be about to come back.
-	rows, err := query.Rows(ctx, t.Store, "members", `SELECT token FROM quorate_rwlock_holders WHERE name=? AND kind='r' AND deadline_us>?`,
-		engine.Text("~"+slots), engine.Now(-time.Minute))
-	return each(rows, firstText), err
-}
-
 // Lease is a process's hold on a slot of a definition, or its membership.
 type Lease struct {
 	Definition, Token string

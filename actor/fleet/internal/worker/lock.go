@@ -8,7 +8,6 @@ import (
 	"sync"
 	"time"
 
-	"github.com/quorate/quorate/actor/fleet/internal/data/lookup"
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/store/coordination"
@@ -97,17 +96,12 @@ type heldLock struct {
 }
 
 // Lock tries to take the execution's lock, and reports whether it succeeded. If the lock is lost later, the task is
-// cancelled. A publisher's task does not get the lock while a process of an old release runs the same publisher.
+// cancelled.
 func (t *task) Lock() (isLocked bool, err error) {
 	key := t.invoker.ID
 	// A publisher has its own locks, so that its messages do not wait for the execution's handlers.
 	if t.def.Publisher {
 		key = t.def.Name + "/" + t.invoker.ID
-		// A release before store schema 4 publishes without taking the lock, so the lock would not exclude it.
-		hasOldPeer, err := lookup.HasOldMember(t.w.ctx, t.w.process.Store.Sync(), record.SlotsOf(t.def.Name))
-		if hasOldPeer || err != nil {
-			return false, err
-		}
 	}
 	held, err := t.w.locks.tryAcquire(t.w.ctx, key)
 	if held == nil { // the request has failed, or someone else holds the lock

@@ -2,13 +2,10 @@ package worker
 
 import (
 	"context"
-	"time"
 
 	"github.com/quorate/quorate/actor"
-	"github.com/quorate/quorate/actor/fleet/internal/data/lookup"
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/actor/fleet/internal/sched"
-	"github.com/quorate/quorate/internal/base/retry"
 	"github.com/quorate/quorate/store"
 )
 
@@ -28,24 +25,4 @@ func (w *worker) readPriorities(ctx context.Context, ids []string) {
 		}
 	}
 	w.withCore(func(c *sched.Core) { c.PrioritiesRead(priorities) })
-}
-
-// oldPeersInterval is the pause between two checks for workers of an old release.
-const oldPeersInterval = 10 * time.Second
-
-// awaitUpgrade waits until no worker of a release before store schema 8 (release 0.5 or earlier) runs the definition,
-// or until ctx ends. Such a worker cannot see the due time of an event that is offered to it. Once none is left,
-// awaitUpgrade allows the scheduler to offer the definition's timers to other processes. It need not check again,
-// because an old worker cannot start on the upgraded database.
-func (w *worker) awaitUpgrade(ctx context.Context, definition string) {
-	for {
-		hasOldPeer, err := lookup.HasMemberBefore8(ctx, w.process.Store.Sync(), record.SlotsOf(definition))
-		if err == nil && !hasOldPeer {
-			w.withCore(func(c *sched.Core) { c.AllowTimerOffers(definition) })
-			return
-		}
-		if !retry.Sleep(ctx, oldPeersInterval) {
-			return
-		}
-	}
 }

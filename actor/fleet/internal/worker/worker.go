@@ -194,7 +194,6 @@ func slotID(definition string, number int) int64 {
 // execution's lock instead of a slot's lease, may continue until the grace period ends.
 func (w *worker) serve(ctx context.Context, d *Definition, slots *coordination.Slots) error {
 	w.withCore(func(c *sched.Core) { c.OpenDefinition(d.Name) })
-	w.background.Go(func() { w.awaitUpgrade(ctx, d.Name) })
 	// CallDirectly finds the worker through servedBy.
 	d.servedBy.Store(w)
 	defer d.servedBy.Store(nil)

@@ -284,7 +284,7 @@ func (o Operator) discardEnd(ctx context.Context, parent *store.Execution, end *
 	s.Changed[0].Child.Result = store.Object{} // the result may be why the event was parked
 	s.Family.Apply(s.Changed)
 	// Only the parent's owner decides whether its children move to rows of their own.
-	s.Family.Save(&s.Commit, func() bool { return false })
+	s.Family.Save(&s.Commit, false)
 	s.Commit.Take(end)
 	return o.commitStep(ctx, s)
 }

@@ -120,11 +120,7 @@ func (w *work) planFailedJobs(ctx context.Context, retrier *mending.Retrier, p *
 			jobs.Last = p.stored
 		}
 	}
-	mends, err := retrier.Jobs(ctx, jobs)
-	if err != nil {
-		return err
-	}
-	for i, mend := range mends {
+	for i, mend := range retrier.Jobs(ctx, jobs) {
 		if err := w.addMend(p, failed[i], mend); err != nil {
 			return err
 		}

@@ -149,7 +149,7 @@ func (o *reopening) reopenEntries(ctx context.Context, journal, entries []*runlo
 		e.Error, e.Order, e.IsCancelledChild = nil, 0, false
 	}
 	s.Family.Apply(s.Changed)
-	s.Family.Save(&s.Commit, func() bool { return false }) // only its owner moves children to rows of their own
+	s.Family.Save(&s.Commit, false) // only its owner moves children to rows of their own
 	return nil
 }
 

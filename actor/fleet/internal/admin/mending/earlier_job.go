@@ -73,9 +73,6 @@ func (m Mender) requeueEarlier(ctx context.Context, id, key, present string) err
 	if err != nil {
 		return err
 	}
-	if err := m.checkWorkers(ctx, x.DefinitionID); err != nil {
-		return err
-	}
 	callID := ""
 	if record.IsCall(&start.Event) {
 		callID = record.CallID(&start.Event)

@@ -17,7 +17,6 @@ import (
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/flow"
 	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
-	"github.com/quorate/quorate/internal/sql/lease"
 	"github.com/quorate/quorate/internal/sql/query"
 	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store"
@@ -417,37 +416,6 @@ func TestTheInputOfATerminatedJobGoesByErasureAndRetention(t *testing.T) {
 		time.Sleep(2 * time.Minute)
 		wantInputs(0)
 	}, fleet.WithHistory(5), fleet.WithRetention(time.Minute, 0), pause(time.Hour))
-}
-
-func TestRunWarnsOfAWorkerThatKeepsNoEarlierJobs(t *testing.T) {
-	harness.InMemory(t, func(t *testing.T, eng engine.Engine) {
-		var log testkit.Buffer
-		f := harness.Open(t, eng, fleet.WithLogger(slog.New(slog.NewTextHandler(&log, nil))))
-		echo := func(_ context.Context, n int) (int, error) { return n, nil }
-		fleet.Job(f, "plain", echo)
-		fleet.Job(f, "logged", echo, fleet.WithHistory(2))
-		fleet.Job(f, "unparked", echo, fleet.WithoutParking())
-		fleet.Job(f, "upgraded", echo, fleet.WithHistory(2))
-		warnings := func() int {
-			stop := harness.Run(t, f)
-			time.Sleep(time.Minute)
-			stop()
-			return strings.Count(log.String(), "release 0.5")
-		}
-		if n := warnings(); n != 0 {
-			t.Errorf("%d warnings without such a worker", n)
-		}
-		for _, name := range []string{"plain", "logged", "unparked"} {
-			_, err := eng.Exec(t.Context(), []engine.Statement{{
-				SQL:  `INSERT INTO quorate_rwlock_holders(name,token,kind,version,lease_us,generation,deadline_us) VALUES(?,?,'r',1,1,0,?)`,
-				Args: []engine.Value{engine.Text("~fleet/" + name), engine.Text("v2.OLD+" + lease.KnowsStore7 + "1elj~vm:7@host"), engine.Int(time.Now().Add(time.Hour).UnixMicro())},
-			}})
-			must(t, err)
-		}
-		if n := warnings(); n != 1 || !strings.Contains(log.String(), `definitions="[logged unparked]"`) {
-			t.Errorf("%d warnings in:\n%s", n, &log)
-		}
-	})
 }
 
 func TestHaltKeepsTheFailedJobBefore(t *testing.T) {

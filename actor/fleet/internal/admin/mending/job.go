@@ -2,19 +2,13 @@ package mending
 
 import (
 	"context"
-	"fmt"
 	"time"
 
-	"github.com/quorate/quorate/actor/fleet/internal/data/lookup"
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/actor/fleet/internal/process"
 	"github.com/quorate/quorate/actor/fleet/internal/tables"
 	"github.com/quorate/quorate/store"
-	"github.com/quorate/quorate/store/engine"
 )
-
-// errOldWorker is no conflict, since a change of many takes that for "it has moved on" and says nothing.
-var errOldWorker = fmt.Errorf("%w: a failed job cannot be mended while a worker of release 0.4 or earlier runs its definition: finish the upgrade first", engine.ErrNotApplied)
 
 // MendSparingFailedJobs is [Mend] for those who have not asked for jobs that have ended, whose work OnJobFailure may
 // have undone. It still replays the earlier jobs that are parked at such an id.
@@ -67,12 +61,7 @@ func (m Mender) runAgain(s *Subject, job record.Job) Plan {
 // one succeeds.
 func (m Mender) requeue(s *Subject, start store.Send) Plan {
 	p := Plan{Trouble: failed, Cause: s.x.Error, HasFailedJob: true}
-	p.do = func(ctx context.Context) error {
-		if err := m.checkWorkers(ctx, s.DefinitionID); err != nil {
-			return err
-		}
-		return m.Commit(ctx, requeueing(s.x, start))
-	}
+	p.do = func(ctx context.Context) error { return m.Commit(ctx, requeueing(s.x, start)) }
 	return p
 }
 
@@ -113,16 +102,6 @@ func startAgain(x *store.Execution, job record.Job) (store.Send, error) {
 func dueNow(start store.Send) store.Send {
 	start.At = time.Now().Truncate(time.Millisecond)
 	return start
-}
-
-// checkWorkers refuses while a worker runs that would give a mended job's sends the ids of its first try. Their receivers would
-// drop them.
-func (m Mender) checkWorkers(ctx context.Context, definition string) error {
-	hasOldWorker, err := lookup.HasMemberBefore7(ctx, m.Store.Sync(), record.SlotsOf(definition))
-	if err == nil && hasOldWorker {
-		return errOldWorker
-	}
-	return err
 }
 
 // failedJob returns what the subject has kept, if it is a job that has ended as failed.

@@ -48,8 +48,6 @@ func Mend(m Mender, ctx context.Context, s *Subject) Plan {
 	job, isFailedJob := s.failedJob()
 	hasLaterTrouble := slices.ContainsFunc(stuck, func(e *store.InboxEntry) bool { return !lifecycle.IsSuperseded(s.x, e) })
 	switch hangs := s.find(isHung); {
-	case hangs != nil && hangs.Passed && m.hasDeafGuests(ctx, s.DefinitionID):
-		return refuse("its handler is " + noteOf(hangs) + "; that process may not own it, so restart the process")
 	case hangs != nil:
 		return m.abandon(hangs)
 	case isFailedJob && !hasLaterTrouble:
@@ -77,13 +75,6 @@ func Mend(m Mender, ctx context.Context, s *Subject) Plan {
 		}
 	}
 	return refuse("nothing of it is parked or waits for another attempt")
-}
-
-// hasDeafGuests reports whether a worker of release 0.5 or earlier may run a definition. There, only an execution's owner
-// hears of a request to give up its handler.
-func (m Mender) hasDeafGuests(ctx context.Context, definition string) bool {
-	hasOldWorker, err := lookup.HasMemberBefore8(ctx, m.Store.Sync(), record.SlotsOf(definition))
-	return hasOldWorker || err != nil
 }
 
 // giveUp lets the turn of a run stop waiting for its hung steps, and try them again.

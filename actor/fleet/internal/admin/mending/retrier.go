@@ -20,15 +20,13 @@ type Retrier struct {
 	Mender
 	// began is when the retry of the list did. What has failed since then has had its second try.
 	began time.Time
-	// checked are the definitions that have no worker which is too old.
-	checked map[string]bool
 	// awaited has the children with which failed runs would go on, by the ids of those runs.
 	awaited map[string]map[string]bool
 }
 
 // Retrier returns one.
 func (m Mender) Retrier(began time.Time) *Retrier {
-	return &Retrier{Mender: m, began: began, checked: make(map[string]bool), awaited: make(map[string]map[string]bool)}
+	return &Retrier{Mender: m, began: began, awaited: make(map[string]map[string]bool)}
 }
 
 // CarryOut does what a plan says.
@@ -54,22 +52,19 @@ type FailedJobs struct {
 }
 
 // Jobs returns a plan for each key. They have to be carried out in their order.
-func (r *Retrier) Jobs(ctx context.Context, jobs FailedJobs) ([]Plan, error) {
-	if err := r.checkWorkersOnce(ctx, jobs.Definition); err != nil {
-		return nil, err
-	}
+func (r *Retrier) Jobs(ctx context.Context, jobs FailedJobs) []Plan {
 	plans := make([]Plan, len(jobs.Keys))
 	for i, key := range jobs.Keys {
 		plans[i].do = func(ctx context.Context) error { return r.requeueEarlier(ctx, jobs.ID, key, jobs.Definition) }
 	}
 	if jobs.Last == nil {
-		return plans, nil
+		return plans
 	}
 	job, _ := record.JobOf(jobs.Last)
 	last := r.lastJob(ctx, jobs.Last, jobs.OthersWait)
 	if i := slices.Index(jobs.Keys, job.Key); i == 0 || i > 0 && last.Err != nil {
 		plans[i] = last
-		return plans, nil
+		return plans
 	}
 	// Once the first job runs again, the execution cannot be changed without making that job run twice. So the last job becomes an
 	// earlier one beforehand. After a conflict, a later job has done that.
@@ -80,16 +75,7 @@ func (r *Retrier) Jobs(ctx context.Context, jobs FailedJobs) ([]Plan, error) {
 		}
 		return requeueFirst(ctx)
 	}
-	return plans, nil
-}
-
-func (r *Retrier) checkWorkersOnce(ctx context.Context, definition string) error {
-	if r.checked[definition] {
-		return nil
-	}
-	err := r.checkWorkers(ctx, definition)
-	r.checked[definition] = err == nil
-	return err
+	return plans
 }
 
 // lastJob returns the plan for a failed job that is still the execution of its id.

@@ -231,10 +231,9 @@ func (ex *Executor) hasRoomFor(e *store.InboxEntry, batchBytes int, batchBegan t
 func (ex *Executor) PendingCommit() *store.Commit { return &ex.batch.commit }
 
 // SaveFamily adds the changes to the execution's children to c. Children are stored in the execution's JSON until they
-// become too large, and then move to rows of their own. Older releases do not know those rows, so the move waits until
-// all processes of the definition are upgraded.
+// become too large, and then move to rows of their own.
 func (ex *Executor) SaveFamily(c *store.Commit) {
-	ex.batch.family.Save(c, func() bool { return ex.process.IsUpgraded(ex.ctx, ex.def.Name) })
+	ex.batch.family.Save(c, true)
 }
 
 // prefetchChildren finds the events that report the end of a child, and reads the rows of those children with one

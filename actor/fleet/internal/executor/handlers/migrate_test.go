@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/fleettest"
@@ -91,25 +90,6 @@ func TestMigrationLeavesEventsToAProgramThatCan(t *testing.T) {
 			until(t, "the step", func() bool { p, _, _ := d.Load(t.Context(), "p"); return p.Cents == 211+i })
 			stop()
 			stopGood()
-		}
-	})
-}
-
-func TestMigrationWaitsForAnOlderRelease(t *testing.T) {
-	fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {
-		definePurse(f.Fleet, toCents)
-		storeOldPurse(t, f.Fleet)
-		f.Wait()
-		_, err := f.Store().Sync().Engine().Exec(t.Context(), []engine.Statement{{
-			SQL:  `INSERT INTO quorate_rwlock_holders(name,token,kind,version,lease_us,generation,deadline_us) VALUES('~fleet/purse','old','r',1,1,1,?)`,
-			Args: []engine.Value{engine.Now(-55 * time.Second)}, // it counts for a minute
-		}})
-		must(t, err)
-		if f.Send("purse", "p", "add", nil); !strings.Contains(fmt.Sprint(f.Waiting("p")), "older release") {
-			t.Errorf("waiting: %v", f.Waiting("p"))
-		}
-		if f.Advance(11 * time.Second); fleettest.State[purse](f, "p").Cents != 211 {
-			t.Errorf("stored %s", f.Execution("p").Context.Raw())
 		}
 	})
 }

@@ -60,7 +60,7 @@ func (t *runTurn) Spawn(key string, to effects.Address, input json.RawMessage) (
 	if to.ID == "" {
 		return t.pending.Spawn(to.Definition, t.packOrFailTurn(input)), nil
 	}
-	return to.ID, t.pending.SpawnAs(t.executor.process, to.Definition, to.ID, t.packOrFailTurn(input))
+	return to.ID, t.pending.SpawnAs(to.Definition, to.ID, t.packOrFailTurn(input))
 }
 
 // CancelChild implements [turn.Children]. It does nothing unless the child is running.

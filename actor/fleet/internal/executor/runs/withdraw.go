@@ -27,15 +27,6 @@ func (t *runTurn) RunningChildren() int { return t.pending.Running() }
 // Withdraw implements [turn.Calls]. It adds an urgent request to cancel the callee to the next commit, with a mark that
 // limits the request to this one call.
 func (t *runTurn) Withdraw(call *runlog.Entry) error {
-	// Release 0.3 does not know the mark, and would cancel the whole callee. Send nothing while workers of that release
-	// serve the callee's definition.
-	hasOldWorkers, err := t.executor.process.HasPreviousRelease(t.executor.ctx, call.Definition)
-	if err != nil {
-		return fault.Unreachable(err)
-	}
-	if hasOldWorkers {
-		return nil
-	}
 	s := t.pending
 	s.SendUrgent(call.Definition, call.Child, record.CancelKind)
 	if s.Err != nil {

@@ -98,12 +98,11 @@ func (w *world) readInEachWay() {
 	}
 }
 
-// useTables sends the statements of package tables that only a mend, an erasure or an upgrade needs.
+// useTables sends the statements of package tables that only a mend or an erasure needs.
 func (w *world) useTables() {
 	s := must(store.New(w.ctx, w.eng, store.WithLogger(quiet)))
 	defer func() { w.ok(s.Close()) }()
 	must(tables.Executions{Store: s}.Raw(w.ctx, "x"))
-	must(tables.Locks{Store: s}.Members(w.ctx, "x"))
 	must(tables.Permits{Store: s}.Groups(w.ctx, tables.PermitKey{}, 1))
 	must(tables.AuditLog{Store: s}.Replace(w.ctx, "x", "y"))
 	must(tables.Inbox{Store: s}.Prioritized(w.ctx, []string{"mail"}, time.Now(), 1000))

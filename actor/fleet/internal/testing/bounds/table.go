@@ -82,7 +82,6 @@ func inbox() []bound {
 		is("writers", 0, 0, "the server's locks").only(onPostgres),
 		is("count calls", 0, 0, "a sequence, where the engine notifies").rare(),
 		is("survey", 0, 0, "the server's statistics").only(onPostgres),
-		is("members", few, 0, "the processes of one definition").rare(),
 		is("raw execution", few, 0, "its key").rare(),
 		is("inbox", 1500, 0, "a page, of up to 250 for queued executions"),
 		is("prioritized events", 3000, 0, "the first 1,000 of one definition and priority").rare(),

@@ -52,7 +52,7 @@ var faults = []fault{
 	{"waste: a pool asks again while its permit waits for a worker", "sched/permit_requests.go", " && len(p.woken) == 0", ""},
 	{"waste: a pass of several pages begins again at once", "sched/feed/scan.go", "foundNewEvent, page.withholdsRows)", "foundNewEvent, page.withholdsRows || !page.endsPass)"},
 	{"waste: rows that are read again count as a flood", "sched/feed/scan.go", "f.caughtUpTo[b.definition] = b.passLimit", ""},
-	{"waste: timers stay with a full machine", "sched/shared_queue_offers.go", " && !m.slot.def.offersTimers", ""},
+	{"waste: timers stay with a full machine", "sched/shared_queue_offers.go", "return isReplaceableTimer(e)", "return isReplaceableTimer(e) || isTimerRow(e)"},
 	{"waste: what was put off stays with a full machine", "sched/shared_queue_offers.go", `return e.Name != "" &&`, `return e.Attempts == 0 && !e.RetryAt.IsZero() || e.Name != "" &&`},
 	{"waste: a large machine offers no retries", "sched/steal.go", "if hasRoom &&", "if hasRoom && m.events.Head().NotBefore <= m.events.Head().Since &&"},
 	{"crashes are not counted", "sched/attempt/marks.go", "row.Crashes += weight", "_ = weight"},

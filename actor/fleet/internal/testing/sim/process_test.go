@@ -57,7 +57,6 @@ func (w *world) start(old bool) {
 	w.processes = append(w.processes, p)
 	w.log("%s starts, old: %t", p.name, old)
 	p.input(func() { p.core.OpenDefinition("order"); p.core.OpenDefinition("child"); p.core.Notified(w.notifies) })
-	p.input(func() { p.core.AllowTimerOffers("order"); p.core.AllowTimerOffers("child") })
 	if w.glances {
 		p.glance()
 	}

@@ -11,7 +11,6 @@ import (
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/flow"
 	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
-	"github.com/quorate/quorate/internal/sql/lease"
 	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
@@ -157,25 +156,6 @@ func TestDueWorkGoesFromAFullMachineToAnIdleOne(t *testing.T) {
 			})
 		}
 	}
-}
-
-// withOldMember shows the members of a definition's slots as release 0.5 names them.
-type withOldMember struct{ engine.Engine }
-
-func (e withOldMember) Query(ctx context.Context, level engine.Consistency, stmts []engine.Statement) ([]engine.Result, error) {
-	if stmts[0].Name == "members" {
-		stmts = []engine.Statement{{SQL: "SELECT 'v2.OLD+" + lease.KnowsStore7 + "' AS token"}}
-	}
-	return e.Engine.Query(ctx, level, stmts)
-}
-
-func TestTimersStayWithTheirOwnerBesideRelease05(t *testing.T) {
-	inMemory(t, func(t *testing.T, eng engine.Engine) {
-		done := laterWork{define: runThatSleeps(dueAfter)}.besideAFullMachine(t, withOldMember{eng}, 2)
-		if done == 0 || done == spread {
-			t.Errorf("%d of %d are done, want only those of the idle machine", done, spread)
-		}
-	})
 }
 
 func TestUrgentJobsDoNotWaitForTheSmallerMachine(t *testing.T) {

@@ -10,7 +10,6 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/internal/sql/lease"
-	"github.com/quorate/quorate/internal/sql/migration"
 	"github.com/quorate/quorate/internal/testing/compat"
 	"github.com/quorate/quorate/store/coordination"
 	"github.com/quorate/quorate/store/engine"
@@ -58,29 +57,19 @@ func runSlots(ctx context.Context, t *testing.T, eng engine.Engine, work func(co
 // The ordinary renewals would hide an engine that counts wrongly, or lists no tied slots.
 func TestEachEngineCountsRenewals(t *testing.T) {
 	compat.EachEngine(t, func(t *testing.T, name string) {
-		for beside, want := range map[string]int64{"no other member": 2, "the previous release": 2 + 1 + 10} {
-			db := compat.NewDatabase(t, name)
-			eng := db.Open(t)
-			if err := migration.Coordination.Run(t.Context(), eng); err != nil {
-				t.Fatal(err)
+		const want = 2 // one membership for each name
+		ctx, stop := context.WithTimeout(t.Context(), time.Minute)
+		defer stop()
+		var held, renewals atomic.Int64
+		runSlots(ctx, t, renewalCounter{compat.NewDatabase(t, name).Open(t), func(counted, anchors int64) {
+			if counted != want || anchors != 1 || held.Load() < 11 {
+				renewals.Store(0)
+			} else if renewals.Add(1) == 3 {
+				stop()
 			}
-			if want > 2 { // as the first in rank it gets the remainders, which leaves 1 and 10 slots
-				const rest = `'r','v2.0+old~w:1@',1,8000000000000000,8000000000000000,0)`
-				db.Script(t, `INSERT INTO quorate_rwlock_holders VALUES('~a',`+rest+`,('~b',`+rest)
-			}
-			ctx, stop := context.WithTimeout(t.Context(), time.Minute)
-			var held, renewals atomic.Int64
-			runSlots(ctx, t, renewalCounter{eng, func(counted, anchors int64) {
-				if counted != want || anchors != 1 || held.Load() < 11 {
-					renewals.Store(0)
-				} else if renewals.Add(1) == 3 {
-					stop()
-				}
-			}}, func(ctx context.Context, _ *coordination.Slot) { held.Add(1); <-ctx.Done(); held.Add(-1) })
-			if ctx.Err() != context.Canceled {
-				t.Errorf("beside %s, no three renewals in a row changed the anchor and %d more rows", beside, want)
-			}
-			stop()
+		}}, func(ctx context.Context, _ *coordination.Slot) { held.Add(1); <-ctx.Done(); held.Add(-1) })
+		if ctx.Err() != context.Canceled {
+			t.Errorf("no three renewals in a row changed the anchor and %d more rows", want)
 		}
 	})
 }

@@ -11,10 +11,6 @@ import (
 )
 
 // Once slots are tied, a renewal writes only the anchor and one membership for each name: see renew_counted.go.
-//
-// Release 0.3 knows no anchors. It never takes a tied slot from a live holder, since the row's deadline never comes,
-// but it could not take one from a dead holder either. So no slot is tied while a process of 0.3 is a member, and
-// tied slots are given back if one joins. Version 3 of the schema keeps new ones from starting.
 
 // anchor is the one lease that stands for all slots of a provider whose leases have the same length.
 // Package lease has the format of the rows.
@@ -35,10 +31,9 @@ type anchor struct {
 
 // tie is a slot that is held under an anchor, or was and may still be in its row.
 type tie struct {
-	hold     *hold
-	slots    *Slots
-	giveBack func()
-	made     atomic.Pointer[time.Time] // when the row was first seen to be tied
+	hold  *hold
+	slots *Slots
+	made  atomic.Pointer[time.Time] // when the row was first seen to be tied
 }
 
 // tied reports whether the hold is renewed by way of its anchor.
@@ -47,11 +42,8 @@ func (h *hold) tied() bool {
 	return t != nil && t.made.Load() != nil
 }
 
-// toTie reports whether the next renewal should tie the hold to its anchor.
-func (h *hold) toTie() bool {
-	t := h.tie.Load()
-	return t != nil && t.slots.mayTie.Load()
-}
+// toTie reports whether a renewal should tie the hold to its anchor.
+func (h *hold) toTie() bool { return h.tie.Load() != nil }
 
 // slotToken returns a new token for a slot. It is unique because the anchor's token is.
 func (a *anchor) slotToken() string {

@@ -54,7 +54,7 @@ func (a *anchor) countedRenewal() engine.Statement {
 	defer a.mu.Unlock()
 	var expected []serial
 	for id, t := range a.ties {
-		if (t.hold.tied() || t.hold.toTie()) && t.hold.Valid() {
+		if t.hold.Valid() {
 			expected = append(expected, id)
 		}
 	}
@@ -130,9 +130,7 @@ func (a *anchor) listed(sent time.Time, bitmap engine.Value) {
 		case !t.hold.Valid(): // it is being released
 		case listed:
 			t.made.CompareAndSwap(nil, &now)
-			if t.hold.extend(sent) && !t.slots.mayTie.Load() {
-				t.giveBack()
-			}
+			t.hold.extend(sent)
 		case made != nil && made.Before(sent):
 			_ = t.hold.renewed(sent, nil) // it is lost, unless a release explains it
 		}

@@ -83,26 +83,6 @@ func TestTiedSlotsOfADeadProcessAreNotCounted(t *testing.T) {
 	})
 }
 
-func TestSlotsAreTiedOnlyWithoutMembersOfThePreviousRelease(t *testing.T) {
-	bubble(t, func(f *fixture) {
-		workers := f.workers(f.tap.Engine, 1, 1, 6)
-		after(6 * time.Second)
-		f.areTied(6)
-		f.foreign(fmt.Sprintf("INSERT INTO quorate_rwlock_holders VALUES('~name0','r','v2.A+old~w:1@',1,3600000000,%d,0)", time.Now().Add(time.Hour).UnixMicro()))
-		f.foreign(raiseEpochSQL)
-		after(20 * time.Second)
-		f.eachHolds(workers, 3)
-		f.areTied(0)
-		fences := f.number("SELECT sum(fence) FROM quorate_locks")
-		f.foreign("DELETE FROM quorate_rwlock_holders WHERE token='v2.A+old~w:1@'")
-		after(7 * time.Second)
-		f.areTied(6)
-		if taken := f.number("SELECT sum(fence) FROM quorate_locks") - fences; taken != 3 {
-			f.Errorf("%d slots were taken, want the other three", taken)
-		}
-	})
-}
-
 func TestTiedSlotThatNobodyHoldsIsFreed(t *testing.T) {
 	for name, strand := range map[string]func(f *fixture, w *worker, join func()){
 		"release fails": func(f *fixture, w *worker, join func()) {

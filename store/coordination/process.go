@@ -25,7 +25,7 @@ func (p *Provider) tokenFor(lock string) string {
 	return newToken()
 }
 
-// providerOf returns the provider in the token of a slot or member. Earlier releases name none.
+// providerOf returns the provider in the token of a slot or member.
 func providerOf(token string) string {
 	token, _, _ = strings.Cut(token, "~")
 	_, id, _ := strings.Cut(token, "+")

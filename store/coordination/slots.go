@@ -9,7 +9,6 @@ import (
 	"slices"
 	"strings"
 	"sync"
-	"sync/atomic"
 	"time"
 
 	"github.com/quorate/quorate/internal/base/failure"
@@ -62,9 +61,6 @@ type Slots struct {
 	anchor *anchor
 	begin  beginFunc
 	tasks  sync.WaitGroup // acquisitions, tenures and releases
-
-	// mayTie is false while a member could not take over tied slots.
-	mayTie atomic.Bool
 
 	mu      sync.Mutex
 	told    time.Time // when it was last said that slots were lost
@@ -242,7 +238,7 @@ const auditIntervals = 15
 
 // rest waits until the next round is needed.
 func (s *Slots) rest(ctx context.Context, member *ReadHeld, failing bool) {
-	poll := failing || s.roster.skewed() || s.roster.mixed()
+	poll := failing || s.roster.skewed()
 	share := s.roster.share(len(s.parts()))
 	_, members := s.roster.rank()
 	untilAudit := auditIntervals/2 + rand.IntN((2*members-1)*auditIntervals)
@@ -270,7 +266,6 @@ func (s *Slots) readMembers(ctx context.Context, member *ReadHeld) error {
 	if s.roster.update(member.token, parseEpoch(&res[0]), &res[1], processes) {
 		s.p.slots.announce()
 	}
-	s.mayTie.Store(s.roster.allKnowAnchors())
 	return nil
 }
 

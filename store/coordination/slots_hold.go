@@ -43,7 +43,7 @@ func (s *Slots) adopt(ctx context.Context, slot *Slot) tenure {
 		end(ErrLost)
 		return tenure{slot, working, done}
 	}
-	slot.anchor.add(&tie{hold: &held.hold, slots: s, giveBack: func() { end(errGivenBack) }})
+	slot.anchor.add(&tie{hold: &held.hold, slots: s})
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if s.mine[slot.part] == nil {

@@ -4,10 +4,8 @@ import (
 	"cmp"
 	"maps"
 	"slices"
-	"strings"
 	"time"
 
-	"github.com/quorate/quorate/internal/sql/lease"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -116,29 +114,6 @@ func (r *roster) skewed() bool {
 		}
 	}
 	return false
-}
-
-// mixed reports whether some member is of an earlier release, and so announces nothing.
-func (r *roster) mixed() bool {
-	for _, m := range r.others {
-		if m.state != memberDead && m.provider == "" {
-			return true
-		}
-	}
-	return false
-}
-
-// knowsAnchors begins the ids of providers that can take over tied slots.
-const knowsAnchors = lease.KnowsAnchors
-
-// allKnowAnchors reports whether no member is of a release before anchors.
-func (r *roster) allKnowAnchors() bool {
-	for _, m := range r.others {
-		if m.state != memberDead && !strings.HasPrefix(m.provider, knowsAnchors) {
-			return false
-		}
-	}
-	return true
 }
 
 // successors is how many healthy members each member probes. One would find every failure; more

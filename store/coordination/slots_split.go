@@ -83,10 +83,9 @@ func (s *Slot) Has(key string) bool {
 	return int(h.Sum64()*0x9e3779b97f4a7c15>>(64-s.part.depth)) == s.part.index // the product mixes the high bits
 }
 
-// count returns how many parts there should be. A process of an earlier release would take a whole
-// slot without looking for its parts.
+// count returns how many parts there should be.
 func (s *Slots) count() int {
-	if s.opts.Split && !s.roster.mixed() {
+	if s.opts.Split {
 		_, members := s.roster.rank()
 		return max(s.n, members)
 	}

@@ -11,10 +11,8 @@ import (
 
 // Members are read when they change. A member whose renewal is late is probed by all, so its slots are taken as soon
 // as they expire. A death on the same host reaches the predecessors within an interval, and the rest one interval
-// later. More is read in three cases:
+// later. More is read in two cases:
 //
-//   - While a member is of an earlier release, which raises no epoch, the members of that name are read each
-//     interval.
 //   - While a member's deadline is more than a lease ahead, or under WithoutSharedClock, members and slots are read
 //     each interval, to time the rows that do not change.
 //   - A process may have joined unannounced, so some process reads the members of each name about every 15 s.

@@ -158,23 +158,14 @@ func TestSlotsWithDeadlinesFarAheadAreTakenAfterOneLease(t *testing.T) {
 	})
 }
 
-func TestMembersOfAnEarlierReleaseGetTheirShare(t *testing.T) {
+func TestUnannouncedMemberGetsItsShare(t *testing.T) {
 	bubble(t, func(f *fixture) {
-		join := func(token string) {
-			f.foreign(fmt.Sprintf("INSERT INTO quorate_rwlock_holders VALUES('~name0','r','%s',1,3600000000,%d,0)", token, time.Now().Add(time.Hour).UnixMicro()))
-		}
 		workers := f.workers(f.tap.Engine, 1, 1, 6)
 		after(3 * time.Second)
 		f.eachHolds(workers, 6)
-		join("A@")
-		after(25 * time.Second) // only the audit finds the first
+		f.foreign(fmt.Sprintf("INSERT INTO quorate_rwlock_holders VALUES('~name0','r','A+other@',1,3600000000,%d,0)", time.Now().Add(time.Hour).UnixMicro()))
+		after(25 * time.Second) // only the audit finds it
 		f.eachHolds(workers, 3)
-		join("B@")
-		after(1200 * time.Millisecond)
-		f.eachHolds(workers, 2)
-		f.foreign("DELETE FROM quorate_rwlock_holders WHERE token IN ('A@','B@')")
-		after(1200 * time.Millisecond)
-		f.eachHolds(workers, 6)
 	})
 }
 

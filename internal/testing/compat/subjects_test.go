@@ -25,7 +25,7 @@ import (
 // Workers of this tree and of the newest release run the work, and are killed in turn.
 func TestSubjectsAcrossProcesses(t *testing.T) {
 	testkit.LongOnly(t)
-	newest, current := buildWithBoth(t, compat.Newest, "subjects")
+	newest, current := buildWithBoth(t, "subjects")
 	for _, name := range []string{compat.SQLite, compat.Rqlite, compat.Postgres} {
 		t.Run(name, func(t *testing.T) { raceForSubjects(t, compat.NewDatabase(t, name), newest, current) })
 	}

@@ -1,15 +1,10 @@
-// Wayback is a program for a test, which builds it with this tree and with earlier releases.
+// Wayback is a program for a test, which builds it with this tree and with the newest release.
 // It takes an engine and an address, and answers each line of its input:
 //
 //	run       begins to handle events
 //	ping      ends the program unless commits would work
-//	share     begins to take slots
-//	slots     prints how many slots it holds
 //	work N    sends what rounds 1 to N send, which takes effect once
 //	finish N  ends the workflows of these rounds, and prints all results
-//	speak N   calls N jobs, and prints how many have emitted
-//	hear N    prints how many entries their streams have
-//	forget N  deletes them
 package main
 
 import (
@@ -17,14 +12,12 @@ import (
 	"fmt"
 	"log"
 	"os"
-	"sync/atomic"
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/flow"
 	"github.com/quorate/quorate/client"
 	"github.com/quorate/quorate/store"
-	"github.com/quorate/quorate/store/coordination"
 	"github.com/quorate/quorate/store/engine"
 	"github.com/quorate/quorate/store/postgres"
 	"github.com/quorate/quorate/store/sqlite"
@@ -33,12 +26,6 @@ import (
 const (
 	lease  = 4 * time.Second
 	factor = flow.Message[int]("factor")
-)
-
-// Release 0.3 has no streams.
-var (
-	say  = func(context.Context) (words int64, err error) { return 0, nil }
-	hear func(ctx context.Context, f *fleet.Fleet, id string) (words int64)
 )
 
 func main() {
@@ -56,24 +43,23 @@ func main() {
 		fmt.Println(err)
 		return
 	}
-	slots := must(must(coordination.New(ctx, eng)).Slots("probe", 4, coordination.SlotsOptions{Lease: lease, Interval: 200 * time.Millisecond}))
 	type counter struct{ Sum int }
 	add := fleet.OnCall(fleet.Define[counter](f, "counter"), "add", func(_ context.Context, s *fleet.Step[counter], n int) (int, error) {
 		s.State.Sum += n
 		return s.State.Sum, nil
 	})
-	product := flow.Define(f, "product", func(r *flow.Run, n int) (int, error) {
+	multiply := func(r *flow.Run, n int) (int, error) {
 		square, err := flow.Do(r, "square", func(context.Context, string) (int, error) { return n * n, nil })
 		if err != nil {
 			return 0, err
 		}
 		by, err := flow.Receive(r, factor, time.Hour)
 		return square * by, err
-	})
-	speak := fleet.Job(f, "speak", func(ctx context.Context, _ int) (int64, error) { return say(ctx) })
+	}
+	// The runs of odd rounds have a version.
+	products := []*fleet.Method[int, int]{flow.Define(f, "product", multiply), flow.Define(f, "versioned", multiply, flow.WithVersion(1))}
 	fmt.Println("open")
 
-	var held atomic.Int64
 	for {
 		var command string
 		var rounds int
@@ -86,35 +72,16 @@ func main() {
 			go func() { log.Fatal(f.Run(ctx)) }()
 		case "ping":
 			must(0, f.Store().Sync().Ping(ctx))
-		case "share":
-			go func() {
-				log.Fatal(slots.Run(ctx, func(ctx context.Context, _ *coordination.Slot) { held.Add(1); <-ctx.Done(); held.Add(-1) }))
-			}()
-		case "slots":
-			answer = append(answer, held.Load())
 		case "work":
 			for n := 1; n <= rounds; n++ {
 				must(add.Send(ctx, "sum", n, fleet.Once(fmt.Sprint(n))).Await(ctx))
-				must(product.Send(ctx, fmt.Sprint("product/", n), n).Await(ctx))
-			}
-		case "speak", "hear", "forget":
-			answer = []int64{0}
-			for n := range rounds {
-				id := fmt.Sprint("speech/", n)
-				switch command {
-				case "speak":
-					answer[0] += must(speak.Call(ctx, id, 0).Await(ctx))
-				case "hear":
-					answer[0] += hear(ctx, f, id)
-				default:
-					must(0, f.Store().Sync().Delete(ctx, must(f.Store().Sync().Load(ctx, id))))
-				}
+				must(products[n%2].Send(ctx, fmt.Sprint("product/", n), n).Await(ctx))
 			}
 		case "finish":
 			answer = append(answer, int64(must(add.Call(ctx, "sum", 0).Await(ctx))))
 			for n := 1; n <= rounds; n++ {
-				must(flow.Send(ctx, product, fmt.Sprint("product/", n), factor, 10).Await(ctx))
-				answer = append(answer, int64(must(flow.Result(ctx, product, fmt.Sprint("product/", n)))))
+				must(flow.Send(ctx, products[n%2], fmt.Sprint("product/", n), factor, 10).Await(ctx))
+				answer = append(answer, int64(must(flow.Result(ctx, products[n%2], fmt.Sprint("product/", n)))))
 			}
 		}
 		fmt.Println(answer)

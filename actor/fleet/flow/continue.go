@@ -44,7 +44,7 @@ func (m *machine) continueAsNew() error {
 	m.voidEndedSteps()
 	old, next := m.lastHeader(), newJournal(nil)
 	// The new input keeps the digest of the run's first input, with which later starts are compared.
-	next.begin(m.currentVersion(), m.run.next, runlog.StartDigest(m.log.entries[0]))
+	next.begin(m.run.next, runlog.StartDigest(m.log.entries[0]))
 	// The run's clock must not go backwards, even if an earlier worker's clock was ahead.
 	next.entries[0].Ended = max(next.entries[0].Ended, m.run.clock.now)
 	for _, e := range m.log.entries {

@@ -141,7 +141,7 @@ func (w *workflow) load(t turn.Turn, e turn.Event) (*machine, error) {
 			return nil, refuse(err)
 		}
 		m.header.Start = e.Event.ID
-		m.log.begin(m.header.Version, input, "")
+		m.log.begin(input, "")
 	}
 	m.claim()
 	m.keyPrefix = runlog.KeyPrefix(e.DefinitionID, m.id, m.header.Start)

@@ -53,7 +53,7 @@ func (m *machine) saveStarts() (mayStart bool, _ error) {
 	binds := func(e *runlog.Entry) bool { // the input is in the turn's event too
 		o := m.run.declared[e.Name]
 		sharesCommit := o != nil && o.Entry == e && o.policy.SharedCommit
-		return e.Kind != runlog.Input && e.Kind != runlog.Fence && !sharesCommit
+		return e.Kind != runlog.Input && !sharesCommit
 	}
 	mayWait := !m.mustSave() && !m.isClosing() && len(m.log.changed) <= maxChanges
 	if mayWait && !slices.ContainsFunc(m.log.changed, binds) {

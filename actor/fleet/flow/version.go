@@ -68,12 +68,7 @@ func (w *workflow) checkVersion(version int) error {
 	return fmt.Errorf("%w: version %d is not served; deploy its code with flow.WithVersion(%s%[2]d)", record.ErrOtherVersion, version, served.String())
 }
 
-// begin gives an empty journal its first entries.
-func (l *journal) begin(version int, input json.RawMessage, digest string) {
+// begin gives an empty journal its first entry.
+func (l *journal) begin(input json.RawMessage, digest string) {
 	l.succeed(l.add(&runlog.Entry{Kind: runlog.Input, Digest: digest}), input)
-	if version != 0 {
-		for _, e := range runlog.NewFence() {
-			l.set(l.add(e), runlog.Done)
-		}
-	}
 }

@@ -17,7 +17,6 @@ const (
 	UnstartedKey        = "unstarted_at_version" // for SQL
 
 	WithdrawnUpTo   Number = inboxrow.Withdrawn   // the last event that was cancelled with the execution
-	RunFormat       Number = "quorate_run_format" // the first version of the store whose release can read its journal
 	RunningChildren Number = "running_children"   // how many have not ended
 	ChildRows       Number = "child_rows"         // how many children are in rows of their own
 	CancelledUpTo   Number = "children_cancelled" // the position of the last child that was asked to end

@@ -16,9 +16,6 @@ var (
 	ErrOtherVersion = errors.New("the run waits for other code")
 )
 
-// FenceMarker names the entry of a journal that release 0.6 quotes when it leaves a run with a version to others.
-const FenceMarker = "#version"
-
 // WaitsForVersion reports whether the error in an event's row is [ErrOtherVersion].
 func WaitsForVersion(text string) bool {
 	return strings.HasPrefix(lastReason(text), ErrOtherVersion.Error())
@@ -27,10 +24,8 @@ func WaitsForVersion(text string) bool {
 // CodeAwaited returns what does not fit and the cure, if the error in an event's row tells that its run waits for other
 // code. Otherwise it returns "".
 func CodeAwaited(text string) string {
-	switch err, detail, _ := strings.Cut(lastReason(text), ": "); {
-	case err == ErrOtherCode.Error() && strings.Contains(detail, `"`+FenceMarker+`"`):
-		return "it has a version, which a worker of release 0.6 cannot serve; deploy code that names it in flow.WithVersion"
-	case err == ErrOtherCode.Error(), err == ErrOtherVersion.Error():
+	err, detail, _ := strings.Cut(lastReason(text), ": ")
+	if err == ErrOtherCode.Error() || err == ErrOtherVersion.Error() {
 		return detail
 	}
 	return ""

@@ -3,7 +3,6 @@ package runlog
 import (
 	"context"
 	"fmt"
-	"slices"
 
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/internal/base/hidden"
@@ -21,21 +20,9 @@ func Write(s *store.Store, c *store.Commit, h Header, changed []*Entry, needs *s
 		record.SetRunVersion(c.Execution, h.Version)
 	}
 	record.SetPosition(c.Execution, h.Position)
-	if slices.ContainsFunc(changed, needsVersion6) {
-		record.RunFormat.Set(c.Execution, 6)
-	}
 	rows, err := addToBuffer(c.Execution, changed, bufferLimit(s))
 	hidden.Of(c).Set(rows, needs)
 	return err
-}
-
-// needsVersion6 reports whether release 0.3 would refuse an entry, give its step another key, or execute it after all.
-func needsVersion6(e *Entry) bool {
-	switch e.Kind {
-	case Call, Answer, Exec, Publish:
-		return true
-	}
-	return e.Key != "" || e.Withdrawn
 }
 
 // pageRows is how many rows one request reads at most.

@@ -154,7 +154,7 @@ const (
 	Exec    Kind = "exec"
 	Publish Kind = "publish"
 
-	// Fence is stored as two other kinds: see [NewFence].
+	// Fence is stored as two other kinds: see fence.go.
 	Fence Kind = "fence"
 )
 

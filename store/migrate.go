@@ -59,26 +59,11 @@ func Migrate(ctx context.Context, eng engine.Engine) error {
 	return nil
 }
 
-// MigrateDown downgrades all of Quorate's tables to the previous schema, that of release 0.5, so
-// that processes of that release can start again. Stop all newer processes first, because they
-// upgrade the tables whenever they start.
+// MigrateDown returns all of Quorate's tables to the schema of the previous release, 0.12. This
+// release has the same schema, so no table changes. It leaves the engine open.
 //
-// The downgrade is atomic, and writes nothing if no table is newer than that schema. It is
-// therefore safe to interrupt and to repeat. It leaves the engine open.
-//
-// MigrateDown fails with [ErrSchema] in these cases:
-//
-//   - Workers newer than release 0.5 are running. The error names up to ten of them.
-//   - A job id has been reused, and its earlier jobs are still in the table quorate_history, which
-//     release 0.5 does not have. The error names such ids.
-//   - The tables are missing, or newer than this release.
-//
-// Other errors come from the engine.
-//
-// Detecting a running worker takes up to a third of its lease. If a worker was killed, MigrateDown
-// waits for its lease to expire, which takes 15 s by default. If you downgrade with a SQL file from
-// "quorate schema -tool" instead, that migration does not wait: it fails until the lease has
-// expired.
+// MigrateDown fails with [ErrSchema] if the tables are missing, or newer than this release. Other
+// errors come from the engine.
 func MigrateDown(ctx context.Context, eng engine.Engine) error {
 	if eng == nil {
 		return &InvalidError{Field: "engine", Reason: "is nil"}

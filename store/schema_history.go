@@ -1,10 +1,7 @@
 package store
 
 import (
-	"github.com/quorate/quorate/internal/sql/jobrows"
-	"github.com/quorate/quorate/internal/sql/migration"
 	"github.com/quorate/quorate/internal/sql/plan"
-	"github.com/quorate/quorate/store/engine"
 )
 
 // quorate_history has the finished jobs that later ones have replaced at their ids: see plan.EarlierJob. A trigger removes
@@ -28,18 +25,3 @@ const (
 	dropHistoryPostgres = `DELETE FROM quorate_history WHERE execution_id=ANY(ARRAY(SELECT g.id::text COLLATE "C" FROM gone g` +
 		` WHERE (SELECT 1 FROM quorate_history s WHERE s.execution_id=g.id::text COLLATE "C" AND s.ending='` + plan.Spared + `' LIMIT 1) IS NULL));`
 )
-
-// earlierJobs cannot stay beside the previous release, which could neither show nor expire them, nor erase them all. Somebody may
-// still want to mend one, so the step down does not drop them unasked.
-var earlierJobs = migration.Obstacle{Table: "quorate_history", Where: "true", Name: "DISTINCT execution_id",
-	What: "earlier jobs of ids, perhaps failed ones, which release " + migration.PreviousNumber + " does not keep; " +
-		"the view " + jobrows.HistoryName + " shows them; to give them up, run DELETE FROM quorate_history"}
-
-// dropHistory is a part of the step down.
-func dropHistory(d engine.Dialect) []string {
-	ddl := []string{`DROP VIEW IF EXISTS ` + jobrows.HistoryName, `DROP TABLE IF EXISTS quorate_history`}
-	if d == engine.SQLite {
-		return append([]string{`DROP TRIGGER IF EXISTS ` + historyTriggerName}, ddl...)
-	}
-	return ddl
-}

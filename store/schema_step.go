@@ -26,23 +26,7 @@ func (bridge) PostgresSchema() (migration.Versioned, []migration.Object) {
 	return versioned(), objects
 }
 
-// versioned says where the store's version is on record, and how to take it back.
+// versioned says where the store's version is on record. It has no step down, since the release [migration.Previous] has the same version.
 func versioned() migration.Versioned {
-	return migration.Versioned{Name: "store", Version: schemaVersion, Down: stepDown, Table: "quorate_schema", Where: "id=1"}
+	return migration.Versioned{Name: "store", Version: schemaVersion, Table: "quorate_schema", Where: "id=1"}
 }
-
-// stepDown leads to the version of the release [migration.Previous]. It gives the functions and views that have changed
-// since then their earlier definitions, and loses only the due times of delegated events, which that release never keeps.
-var stepDown = &migration.Step{To: 7, Ready: migration.AwaitWorkers, Obstacles: []migration.Obstacle{earlierJobs}, SQL: func(traits engine.Traits) (ddl []string) {
-	for _, previous := range migration.PreviousObjects(traits.Dialect) {
-		ddl = append(ddl, restore(traits.Dialect, object{previous.Name, previous.DDL})...)
-	}
-	ddl = append(ddl, dropHistory(traits.Dialect)...)
-	return append(ddl,
-		`DROP INDEX IF EXISTS `+versionMark.name,
-		`DROP INDEX IF EXISTS `+indexDelayed,
-		`DROP INDEX IF EXISTS `+indexParkedJobs,
-		`DROP INDEX IF EXISTS `+indexPriority,
-		`ALTER TABLE quorate_inbox DROP COLUMN was_due`,
-	)
-}}

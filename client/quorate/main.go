@@ -125,12 +125,11 @@
 // them. The command reports any existing file that differs from the one that it would write. All later releases write
 // the same files for a given release. The files wait for locks in the same way as migrate, and produce the same tables.
 //
-// quorate_v6 creates the tables of release 0.4, quorate_v7 upgrades them to 0.5, and quorate_v8 upgrades them to this
-// release. quorate_v6 fails if the tables are older than 0.4, or if another service has created them. In that case, run
+// quorate_v6 creates the tables of release 0.4, quorate_v7 upgrades them to 0.5, and quorate_v8 upgrades them to 0.6
+// and later. quorate_v6 fails if the tables are older than 0.4, or if another service has created them. In that case, run
 // migrate once. It also fails if the application has a table with the same name as one of Quorate's.
 //
-// The files for Atlas have no down migrations. Atlas does not notice "migrate -down", so after that command, upgrade
-// again with migrate.
+// The files for Atlas have no down migrations.
 //
 // If row security or a REVOKE denies a role access to the tables, an upgrade also denies that role access to the
 // objects that it adds. Release 0.5 and the file quorate_v7 do not. If a role has gained access in that way, both check

@@ -146,17 +146,6 @@ func withEarlierJobs(t *testing.T, engine string) compat.Database {
 	return db
 }
 
-func TestMigrateDownNamesEarlierJobs(t *testing.T) {
-	testkit.Slow(t)
-	compat.EachEngine(t, func(t *testing.T, name string) {
-		db := withEarlierJobs(t, name)
-		expectOutput(t, db.Address, "migrate -down", exitFailed, `run DELETE FROM quorate_history: ["ann"]`)
-		expectOutput(t, db.Address, "show ann", 0, "no address")
-		db.Script(t, "DELETE FROM quorate_history")
-		expectOutput(t, db.Address, "migrate -down", 0, "can open the tables")
-	})
-}
-
 func TestCopyTakesEarlierJobs(t *testing.T) {
 	testkit.Slow(t)
 	source := withEarlierJobs(t, compat.SQLite)

@@ -2,7 +2,6 @@ package cli
 
 import (
 	"context"
-	"fmt"
 	"path/filepath"
 	"strings"
 	"testing"
@@ -10,13 +9,10 @@ import (
 
 	"github.com/jackc/pgx/v5"
 
-	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/internal/tables"
-	"github.com/quorate/quorate/internal/sql/lease"
 	"github.com/quorate/quorate/internal/testing/compat"
 	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store"
-	"github.com/quorate/quorate/store/postgres/postgrestest"
 )
 
 func expectOutput(t *testing.T, db, args string, code int, want string) {
@@ -59,7 +55,7 @@ func TestMigrateCommand(t *testing.T) {
 		expectOutput(t, db.Address, "migrate", 0, "up to date")
 		expectOutput(t, db.Address, "check", 0, "ok")
 		expectOutput(t, db.Address, "migrate -down", 0, "can open the tables")
-		expectOutput(t, db.Address, "check", 3, "an earlier version")
+		expectOutput(t, db.Address, "check", 0, "ok")
 		db.Script(t, "INSERT INTO quorate_migrations VALUES('rules',99)")
 		expectOutput(t, db.Address, "migrate", 3, "newer release")
 		expectOutput(t, db.Address, "migrate -down", 3, "newer release")
@@ -81,9 +77,8 @@ func (w watchedOutput) Write(p []byte) (int, error) {
 }
 
 func TestMigrateSaysThatItWaitsForATransaction(t *testing.T) {
-	db := postgrestest.Schema(t)
-	expectOutput(t, db, "migrate", 0, "up to date")
-	expectOutput(t, db, "migrate -down", 0, "can open the tables")
+	const release05 = "9717ccf"
+	db := compat.Fixture{Engine: compat.Postgres, SQL: compat.Recorded(t, "library.postgres.sql")[release05]}.Restore(t).Address
 	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
 	defer cancel()
 	dump, err := pgx.Connect(ctx, db)
@@ -100,23 +95,6 @@ func TestMigrateSaysThatItWaitsForATransaction(t *testing.T) {
 	if code != 0 || !dump.IsClosed() {
 		t.Errorf("exit code %d; it has said that it waits: %t", code, dump.IsClosed())
 	}
-}
-
-func TestMigrateDownBesideAWorker(t *testing.T) {
-	testkit.LongOnly(t)
-	compat.EachEngine(t, func(t *testing.T, name string) {
-		db := compat.NewDatabase(t, name)
-		f := db.Fleet(t, fleet.WithLease(9*time.Second))
-		fleet.On(fleet.Define[struct{}](f, "order"), "open", func(context.Context, *fleet.Step[struct{}], struct{}) error { return nil })
-		expectOutput(t, db.Address, "migrate", 0, "up to date")
-		compat.Run(t, f)
-		compat.Await(t, "64", func() string {
-			return fmt.Sprint(len(compat.Texts(t, f.Store().Sync().Engine(), "SELECT name FROM quorate_locks WHERE "+lease.IsTied)))
-		})
-		expectOutput(t, db.Address, "workers", 0, "64 of 64")
-		expectOutput(t, db.Address, "workers", 0, "s\n") // the anchor's lease ends within seconds
-		expectOutput(t, db.Address, "migrate -down", 1, lease.WorkerTag()[1:])
-	})
 }
 
 func TestCommandsWithoutDDLRights(t *testing.T) {

@@ -19,10 +19,10 @@ import (
 // safe beside them.
 
 // Previous is the commit of the release to whose format the steps down lead.
-const Previous = "9717ccf"
+const Previous = "b878574"
 
 // PreviousNumber is the number by which messages and the manual name the release [Previous].
-const PreviousNumber = "0.5"
+const PreviousNumber = "0.12"
 
 // ErrInUse is the refusal of a step down, for rows or processes that need the newer format.
 var ErrInUse = errors.New("nothing was changed")
@@ -127,11 +127,7 @@ func planDown(ctx context.Context, eng engine.Engine, all []Versioned) ([]string
 	if err := errors.Join(reasons...); err != nil {
 		return nil, err
 	}
-	var replaced []string
-	for _, o := range PreviousObjects(eng.Traits().Dialect) {
-		replaced = append(replaced, o.Name)
-	}
-	return KeepViewTriggers(ctx, eng, append(guards, changes...), replaced)
+	return append(guards, changes...), nil
 }
 
 // recorded returns the version on record, 0 if there is none.

@@ -13,9 +13,8 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-func previousFixture(t *testing.T, name string) compat.Fixture {
-	return libraryFixture(t, migration.Previous, name)
-}
+// release05 is the last release with an older version of the store.
+const release05 = "9717ccf"
 
 func libraryFixture(t *testing.T, release, name string) compat.Fixture {
 	sql, ok := compat.Recorded(t, "library."+name+".sql")[release]
@@ -29,7 +28,7 @@ func libraryFixture(t *testing.T, release, name string) compat.Fixture {
 func TestEachVersionHasAStepDown(t *testing.T) {
 	t.Parallel()
 	compat.EachEngine(t, func(t *testing.T, name string) {
-		upgraded := restore(t, previousFixture(t, name)).Open(t)
+		upgraded := restore(t, libraryFixture(t, migration.Previous, name)).Open(t)
 		wantCatalog, wantContent := catalog(t, upgraded), content(t, upgraded)
 		created := quickDatabase(t, name).Open(t)
 		for range 2 {
@@ -83,11 +82,11 @@ func (e *statementLog) Query(ctx context.Context, level engine.Consistency, stmt
 	return e.Engine.Query(ctx, level, stmts)
 }
 
-func TestUpgradeOfTheLastReleaseReadsNoLargeTable(t *testing.T) {
+func TestUpgradeReadsNoLargeTable(t *testing.T) {
 	t.Parallel()
 	scan := regexp.MustCompile(`^(UPDATE|DELETE FROM|SELECT .* FROM) (executions|quorate_inbox|quorate_labels|quorate_sent|quorate_journal)\b`)
 	compat.EachEngine(t, func(t *testing.T, name string) {
-		log := &statementLog{ddlLog{Engine: restore(t, previousFixture(t, name)).Open(t)}}
+		log := &statementLog{ddlLog{Engine: restore(t, libraryFixture(t, release05, name)).Open(t)}}
 		check(t, store.Migrate(t.Context(), log))
 		for _, sql := range log.lines {
 			if scan.MatchString(sql) && !strings.Contains(sql, " LIMIT 1 OFFSET ") { // that asks whether one is large

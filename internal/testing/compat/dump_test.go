@@ -52,7 +52,7 @@ func TestADumpOfTheSchemaAloneGoesDown(t *testing.T) {
 		eng := restore(t, schemaOfThisRelease(t, name)).Open(t)
 		for range 2 {
 			check(t, store.MigrateDown(t.Context(), eng))
-			expect(t, "versions", "[coordination 3 rules 1 store 7 workspace 2]", compat.Texts(t, eng, versionsOnRecord))
+			expect(t, "versions", "[coordination 3 rules 1 store 8 workspace 2]", compat.Texts(t, eng, versionsOnRecord))
 		}
 	})
 }
@@ -78,7 +78,7 @@ func TestADumpOfAnotherSchemaIsNotCurrent(t *testing.T) {
 				t.Errorf("%s: %v", what, err)
 			}
 		}
-		previous := restore(t, restore(t, previousFixture(t, name)).SchemaOnly(t)).Open(t)
+		previous := restore(t, restore(t, libraryFixture(t, release05, name)).SchemaOnly(t)).Open(t)
 		_, err := store.New(ctx, previous, store.WithMustExist())
 		expectMigrateHint(t, "the previous release's store", err)
 

@@ -64,7 +64,7 @@ func TestAnUpgradeGivesTheHistoryToRolesThatAPolicyNames(t *testing.T) {
 		t.Run(policy, func(t *testing.T) {
 			roles := rolesWithoutDefaults(t)
 			app, schema := namesOf(t, roles.App)
-			previousFixture(t, compat.Postgres).RestoreInto(t, roles.Owner)
+			libraryFixture(t, release05, compat.Postgres).RestoreInto(t, roles.Owner)
 			roles.Owner.Script(t, strings.NewReplacer("{app}", app, "{schema}", schema).Replace(`
 				GRANT SELECT,INSERT,UPDATE,DELETE ON ALL TABLES IN SCHEMA {schema} TO {app},PUBLIC;
 				ALTER TABLE executions ENABLE ROW LEVEL SECURITY;

@@ -66,8 +66,6 @@ func TestUpgradeIndexesOnlyASmallInbox(t *testing.T) {
 			check(t, store.Migrate(t.Context(), large))
 			expectSearchIndexes(t, large, "3 false")
 		}
-		check(t, store.MigrateDown(t.Context(), large))
-		expect(t, "version", "7", versionOf(t, large, "store"))
 	})
 }
 

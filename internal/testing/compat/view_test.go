@@ -22,7 +22,7 @@ func TestAJoinWithTheViewReadsOnlyItsOwnJobs(t *testing.T) {
 	readsAll := regexp.MustCompile(`(?m)^SCAN [qe]\b|Seq Scan on (quorate_inbox|executions)|Scan using \w+ on (quorate_inbox q|executions e)(_\d+)? .*\n *Filter`)
 	for name := range explain {
 		t.Run(name, func(t *testing.T) {
-			db := restore(t, previousFixture(t, name))
+			db := restore(t, libraryFixture(t, release05, name))
 			eng := db.Open(t)
 			check(t, store.Migrate(t.Context(), eng))
 			db.Script(t, strings.Join([]string{

@@ -4,7 +4,6 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/quorate/quorate/internal/sql/migration"
 	"github.com/quorate/quorate/internal/testing/compat"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
@@ -29,7 +28,7 @@ func TestAnApplicationsTriggerOnAViewIsKept(t *testing.T) {
 				t.Errorf("after %s the application's triggers are %q", when, got)
 			}
 		}
-		for _, release := range []string{release06, migration.Previous} {
+		for _, release := range []string{release06, release05} {
 			eng := withTrigger(release)
 			check(t, must(store.New(t.Context(), unhurried{eng}))(t).Close())
 			wantTrigger("opening "+release, eng)

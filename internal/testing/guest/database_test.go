@@ -15,7 +15,6 @@ import (
 	_ "github.com/jackc/pgx/v5/stdlib"
 
 	"github.com/quorate/quorate/actor/fleet"
-	"github.com/quorate/quorate/internal/sql/migration"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/postgres"
 	"github.com/quorate/quorate/store/postgres/postgrestest"
@@ -60,8 +59,8 @@ func emptyDatabase(t *testing.T) database {
 	return db
 }
 
-// previousDatabase returns the tables and rows that the previous release has written.
-func previousDatabase(t *testing.T) database { return databaseOf(t, migration.Previous) }
+// previousDatabase returns the tables and rows of release 0.5, from which the last file upgrades.
+func previousDatabase(t *testing.T) database { return databaseOf(t, "9717ccf") }
 
 // firstRelease is the one whose tables the first file makes. The second changes the inbox.
 const firstRelease = "1d8a329"

@@ -11,7 +11,6 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
-	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -106,24 +105,5 @@ func TestTheViewHasOddValuesAndErrorsOnEachEngine(t *testing.T) {
 				w.Errorf("the view has %q, want %q", got, want)
 			}
 		}
-	})
-}
-
-func TestJobsHaveTheirStatesAfterMigratingDownAndUp(t *testing.T) {
-	testkit.Slow(t)
-	try(t, func(w *world) {
-		w.run()
-		all := w.sendOneOfEach()
-		w.cancel("j", "running")
-		all["running"] = "cancelled"
-		w.stop()
-		w.ok(store.MigrateDown(w.ctx, w.eng))
-		if got := w.column(`SELECT state AS state FROM quorate_jobs WHERE id='running'`); !slices.Equal(got, []string{"cancelled"}) {
-			w.Errorf("the view of the previous release has %q", got)
-		}
-		w.op = harness.Open(w.T, w.eng)
-		w.define(harness.Open(w.T, w.eng))
-		w.run()
-		w.want(all)
 	})
 }

@@ -131,39 +131,15 @@ func TestAnUpgradeLetsInNoRoleThatTheTablesKeepOut(t *testing.T) {
 	}
 }
 
-func TestAViewKeepsItsOptionsThroughAnUpgradeAndBack(t *testing.T) {
+func TestAViewKeepsItsOptionsThroughAnUpgrade(t *testing.T) {
 	s := newSite(t)
 	restoreRelease(t, s.Database, release05)
 	s.run("ALTER VIEW quorate_jobs SET (security_barrier=true)")
 	eng := s.Open(t)
 	must(t, store.Migrate(t.Context(), eng))
-	must(t, store.MigrateDown(t.Context(), eng))
 	got := compat.Texts(t, eng, "SELECT coalesce(reloptions::text,'') FROM pg_class WHERE oid='quorate_jobs'::regclass")
 	if got[0] != "{security_barrier=true}" {
 		t.Errorf("the options are %q", got)
-	}
-}
-
-// The step down makes quorate_demand anew, since that has gained a column.
-func TestTheViewOfDemandKeepsItsRightsThroughAnUpgradeAndBack(t *testing.T) {
-	for _, rights := range []string{
-		"REVOKE ALL ON quorate_demand FROM guest",
-		"REVOKE ALL ON quorate_demand FROM guest; GRANT SELECT ON quorate_demand TO guest WITH GRANT OPTION",
-		"REVOKE ALL ON quorate_demand FROM guest; GRANT SELECT(executions) ON quorate_demand TO PUBLIC",
-		"ALTER VIEW quorate_demand SET (security_barrier=true)",
-	} {
-		s := newSite(t)
-		restoreRelease(t, s.Database, release05)
-		s.run(rights)
-		eng := s.Open(t)
-		const sql = `SELECT concat_ws(' ',relowner,reloptions,ARRAY(SELECT a::text FROM unnest(relacl) a ORDER BY 1),` +
-			`ARRAY(SELECT concat(attname,attacl) FROM pg_attribute WHERE attrelid=c.oid ORDER BY attnum)) FROM pg_class c WHERE oid='quorate_demand'::regclass`
-		before := compat.Texts(t, eng, sql)
-		must(t, store.Migrate(t.Context(), eng))
-		must(t, store.MigrateDown(t.Context(), eng))
-		if after := compat.Texts(t, eng, sql); !slices.Equal(before, after) {
-			t.Errorf("after %q the view had %q, and now has %q", rights, before, after)
-		}
 	}
 }
 
@@ -203,8 +179,6 @@ func TestAnUpgradePutsNothingIntoAnEarlierSchemaOfThePath(t *testing.T) {
 		db, first := compat.NewDatabase(t, compat.Postgres), compat.NewDatabase(t, compat.Postgres)
 		restoreRelease(t, db, release)
 		eng := withPath(t, db, pathOf(t, first)+","+pathOf(t, db)).Open(t)
-		must(t, store.Migrate(t.Context(), eng))
-		must(t, store.MigrateDown(t.Context(), eng))
 		must(t, store.Migrate(t.Context(), eng))
 		strays := compat.Texts(t, eng, "SELECT relname::text FROM pg_class WHERE relnamespace=current_schema()::regnamespace",
 			"SELECT proname::text FROM pg_proc WHERE pronamespace=current_schema()::regnamespace")

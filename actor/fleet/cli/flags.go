@@ -15,6 +15,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/actor/fleet/internal/ops/selection"
 	"github.com/quorate/quorate/actor/fleet/internal/report/words"
+	"github.com/quorate/quorate/internal/base/duration"
 	"github.com/quorate/quorate/store"
 )
 
@@ -76,7 +77,7 @@ func (f *flags) set() *flag.FlagSet {
 	s.BoolVar(&f.named, "named", false, "list the named limits and their overrides instead")
 	s.BoolVar(&f.newest, "newest", false, "list the newest first")
 	s.Func("late", "exit with 5 if an event has been due for longer than this `TIME`", func(text string) (err error) {
-		f.late, err = selection.ParseDuration(text)
+		f.late, err = duration.Parse(text)
 		return err
 	})
 	s.Func("rate", "change no faster than this `RATE`: 10/s, 100/m, 500/h", func(text string) (err error) {

@@ -5,12 +5,10 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
-	"math"
-	"regexp"
-	"strconv"
 	"strings"
 	"time"
 
+	"github.com/quorate/quorate/internal/base/duration"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -123,37 +121,14 @@ func unquote(s string) string {
 	return s
 }
 
-// intervalPart is a number and its unit. A capital M is left out: it may mean months.
-var intervalPart = regexp.MustCompile(`^(\d+(?:\.\d+)?) ?([a-zµ]+) ?`)
-
-var intervalUnits = map[string]time.Duration{
-	"us": time.Microsecond, "µs": time.Microsecond, "ms": time.Millisecond,
-	"s": time.Second, "sec": time.Second, "second": time.Second,
-	"m": time.Minute, "min": time.Minute, "minute": time.Minute,
-	"h": time.Hour, "hour": time.Hour,
-	"d": 24 * time.Hour, "day": 24 * time.Hour,
-	"w": 7 * 24 * time.Hour, "week": 7 * 24 * time.Hour,
-}
-
 // parseInterval returns the duration of an @every, or why there is none.
 func parseInterval(text string) (time.Duration, string) {
-	unreadable := fmt.Sprintf("%q is not a duration such as 90s, 5m or 1d12h", text)
-	var us float64 // cannot overflow, and is exact far beyond a year
-	for rest := text; rest != ""; {
-		part := intervalPart.FindStringSubmatch(rest)
-		if part == nil {
-			return 0, unreadable
-		}
-		unit := cmp.Or(intervalUnits[part[2]], intervalUnits[strings.TrimSuffix(part[2], "s")])
-		n, err := strconv.ParseFloat(part[1], 64)
-		if unit == 0 || err != nil {
-			return 0, unreadable
-		}
-		us += n * float64(unit.Microseconds())
-		rest = rest[len(part[0]):]
+	interval, err := duration.Parse(text)
+	if err != nil && !errors.Is(err, duration.ErrTooLong) {
+		return 0, fmt.Sprintf("%q is not a duration such as 90s, 5m or 1d12h", text)
 	}
-	if us < 1000 || us > float64(maxInterval.Microseconds()) {
+	if err != nil || interval < time.Millisecond || interval > maxInterval {
 		return 0, "is not between 1 ms and a year"
 	}
-	return time.Duration(math.Round(us)) * time.Microsecond, ""
+	return interval.Round(time.Microsecond), ""
 }

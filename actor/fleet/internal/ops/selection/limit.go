@@ -9,6 +9,7 @@ import (
 	"unicode"
 
 	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/internal/base/duration"
 )
 
 // ParseLimit reads the numbers of a limit, such as "running=5 rate=100/m burst=10".
@@ -60,7 +61,7 @@ func parseStarts(text string) (rate int, per time.Duration, err error) {
 	if strings.IndexFunc(unit, unicode.IsLetter) == 0 {
 		unit = "1" + unit
 	}
-	if per, err = ParseDuration(unit); err != nil || per == 0 {
+	if per, err = duration.Parse(unit); err != nil || per == 0 {
 		return 0, 0, errors.New("it is not a rate such as 10/s, 100/m or 5/30s")
 	}
 	return rate, per, nil

@@ -3,14 +3,13 @@ package selection
 import (
 	"errors"
 	"fmt"
-	"math"
-	"regexp"
 	"strings"
 	"time"
 	"unicode"
 
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/actor/fleet/internal/report/words"
+	"github.com/quorate/quorate/internal/base/duration"
 	"github.com/quorate/quorate/store"
 )
 
@@ -38,60 +37,6 @@ func ParseStatuses(text string) ([]store.Status, error) {
 	return statuses, nil
 }
 
-var (
-	durationPart = regexp.MustCompile(`^(\d+\.?\d*|\.\d+) ?(\pL+) ?`)
-	errDuration  = errors.New("it is not a duration such as 90m, 1d12h or 2w")
-	errTooLong   = errors.New("it is longer than 292 years")
-)
-
-// ParseDuration is [time.ParseDuration] with days, weeks, spaces and units that are spelled out. It
-// refuses negative durations.
-func ParseDuration(text string) (time.Duration, error) {
-	text = strings.Join(strings.Fields(text), " ")
-	if d, err := time.ParseDuration(text); err == nil && d >= 0 {
-		return d, nil
-	}
-	var total time.Duration
-	for text = strings.TrimPrefix(text, "+"); ; {
-		part := durationPart.FindStringSubmatch(text)
-		if part == nil {
-			return 0, errDuration
-		}
-		unit, times, err := parseUnit(part[2])
-		if err != nil {
-			return 0, err
-		}
-		d, err := time.ParseDuration(part[1] + unit)
-		if err != nil || d > (math.MaxInt64-total)/times {
-			return 0, errTooLong
-		}
-		total += d * times
-		if text = text[len(part[0]):]; text == "" {
-			return total, nil
-		}
-	}
-}
-
-// parseUnit returns a unit as a multiple of one that package time knows.
-func parseUnit(name string) (unit string, times time.Duration, err error) {
-	if name == "M" {
-		return "", 0, errors.New("the unit M is ambiguous: write m for minutes, or 30d for a month")
-	}
-	switch name = strings.ToLower(name); name {
-	case "ns", "us", "µs", "ms":
-		return name, 1, nil
-	case "s", "sec", "secs", "second", "seconds", "m", "min", "mins", "minute", "minutes", "h", "hr", "hrs", "hour", "hours":
-		return name[:1], 1, nil
-	case "d", "day", "days":
-		return "h", 24, nil
-	case "w", "week", "weeks":
-		return "h", 7 * 24, nil
-	case "mo", "month", "months", "y", "year", "years":
-		return "", 0, errors.New("months and years vary in length: write days, as in 30d")
-	}
-	return "", 0, errDuration
-}
-
 // ParseCutoff reads a time before now: an age, or a date with an optional time, in UTC unless it has
 // an offset. An age of zero or a date in the future would filter nothing, and is refused.
 func ParseCutoff(text string, now time.Time) (time.Time, error) {
@@ -102,9 +47,9 @@ func ParseCutoff(text string, now time.Time) (time.Time, error) {
 		}
 		return t, nil
 	}
-	age, err := ParseDuration(strings.TrimSuffix(text, " ago"))
+	age, err := duration.Parse(strings.TrimSuffix(text, " ago"))
 	switch {
-	case errors.Is(err, errDuration):
+	case errors.Is(err, duration.ErrSyntax):
 		return time.Time{}, fmt.Errorf("%w, nor a date such as 2026-01-31 or 2026-01-31T09:00+01:00", err)
 	case err != nil:
 		return time.Time{}, err
@@ -119,8 +64,8 @@ func ParseDue(text string, now time.Time) (time.Time, error) {
 	if t, ok := parseDate(text); ok {
 		return t, nil
 	}
-	delay, err := ParseDuration(text)
-	if errors.Is(err, errDuration) {
+	delay, err := duration.Parse(text)
+	if errors.Is(err, duration.ErrSyntax) {
 		err = fmt.Errorf("%w, nor a date such as 2026-01-31T09:00+01:00", err)
 	}
 	return now.Add(delay), err

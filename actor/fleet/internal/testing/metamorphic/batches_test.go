@@ -1,5 +1,3 @@
-//go:build !upto_1d8a329
-
 package metamorphic
 
 import (

@@ -30,11 +30,11 @@
 // to the order of goroutines: code waits at a mishap until all else has come to rest, and no process crashes.
 // It takes -from and -seeds too. After a change to the programs, compare a release with itself over some hundred seeds:
 //
-//	QUORATE_LONG=1 QUORATE_COMPARE=9717ccf..9717ccf go test ./actor/fleet/internal/testing/metamorphic -run Compat -seeds 500
+//	QUORATE_LONG=1 QUORATE_COMPARE=b878574..b878574 go test ./actor/fleet/internal/testing/metamorphic -run Compat -seeds 500
 //
 // That build has the tag "compared", and a file that imports an internal package excludes itself from it.
 //
 // API that is not released yet goes into a feature with a file of its own: see feature_test.go. The file begins with
-// the constraint !upto_COMMIT, which names the newest release that lacks the API, as batches_test.go does. Both sides
-// then leave the feature out if either is that release or an older one. The line stays as it is after the next release.
+// the constraint !upto_COMMIT, which names the newest release that lacks the API. Both sides
+// then leave the feature out if either is that release or an older one. Remove the line after the next release.
 package metamorphic

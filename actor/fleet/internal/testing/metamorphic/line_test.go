@@ -1,5 +1,3 @@
-//go:build !upto_9717ccf
-
 package metamorphic
 
 import (

@@ -355,8 +355,7 @@ func (s *Store) PrepareDefer(e InboxEntry) (*Write, error) {
 	d := plan.Deferral{InboxRow: e.row(), Attempts: e.Attempts, Crashes: e.Crashes, Parked: e.Parked, Passed: e.Passed, Error: storable(e.Error)}
 	d.ExhaustedAfter, d.ExhaustedBy = e.ExhaustedAfter, storable(e.ExhaustedBy)
 	d.MaxAttempts, d.EarlierErrors = e.MaxAttempts, storable(e.EarlierErrors)
-	// If release 0.6 delegates the event, it takes this time for the due time. That would let a message which came in time lose
-	// to a timeout. A start has no such deadline, and a parked event is never delegated.
+	// Only a start or a parked event stores this time. Release 0.6 took it for the due time of other events that it delegated.
 	if e.Parked || e.Event.Kind == inboxrow.StartKind {
 		d.Noted = clock.Now(s.eng).UnixMilli()
 	}

@@ -19,8 +19,6 @@ import (
 // with such a priority. The search skips runs that use [At], or both [For] and [WithReuse]. For those runs and all
 // other events, including replies to an urgent run, the priority applies only once the process has read that far
 // into the backlog.
-//
-// Workers of release 0.5 ignore the Priority option.
 func Priority(n int) SendOption {
 	return func(s *sending) {
 		priority := record.NewPriority(n)

@@ -45,8 +45,6 @@ import (
 //     another enqueue for the same subject, until a worker has removed the first request. Unless the workflow has
 //     [WithReuse], no second run starts: the worker drops the new request and logs a warning, or parks it with
 //     [WithStraysParked].
-//   - On a worker of release 0.7, cancelling a run with WithReuse and enqueuing its subject again may start no new
-//     run. That happens if the old run finishes or fails before it notices the cancellation.
 //   - While a cancelled run compensates, a replacement run that you enqueue for the same subject is not listed, and
 //     [Fleet.CancelJobs] skips the id. Use [Fleet.Cancel] to cancel the replacement.
 //   - Each enqueue scans the parked jobs of its subject, so it slows down if they pile up. Retry or delete them.

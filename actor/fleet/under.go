@@ -18,7 +18,7 @@ import (
 //
 // The prefix from Under is inherited, at any depth, by jobs started with [EnqueueTo] and by spawned children. To
 // override it, pass another Under to EnqueueTo. A child with an explicit id keeps that id, but still passes the
-// prefix on. Workers of release 0.6 do not pass prefixes on.
+// prefix on.
 //
 // Under works with all forms of Enqueue. The error matches [store.ErrInvalid] in these cases:
 //

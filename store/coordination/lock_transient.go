@@ -12,8 +12,7 @@ import (
 // released. The fleet takes one for each event that runs outside its owner. It excludes an ordinary lock of the same name,
 // whose row stays.
 //
-// A new row starts at a random version, as that of a lease does. Otherwise a contender of release 0.9 or earlier, which compares only
-// versions, could take the new holder for dead.
+// A new row starts at a random version, as that of a lease does. So its version does not repeat that of a deleted row.
 type transient = hidden.Field[bool]
 
 // transientAcquireSQL is lockAcquireSQL without a fence. ?8 is the version of a new row.

@@ -12,7 +12,7 @@ import (
 // it booted, with its PID namespace; the mark that the process has left there; the process
 // id; and when the process started. So another process on the same host sees at once that a
 // holder has died, and need not wait for the lease. Across hosts, and where an identity cannot
-// be had, the lease decides. Earlier releases have no marks, and take one for a part of the host.
+// be had, the lease decides.
 
 // newToken returns a token that nobody else has: 130 random bits, and this process.
 func newToken() string { return lease.TokenPrefix + rand.Text() + "@" + thisProcess() }

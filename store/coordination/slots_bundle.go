@@ -13,8 +13,7 @@ import (
 // gives the bundle back as soon as it sees another member, and shares the slots as usual from then on.
 //
 // Other members take no slot while the bundle is held. They join before they look for the bundle, and its holder looks
-// for members after taking it, so at least one side sees the other. Earlier releases know nothing of bundles, which
-// is why production never takes one.
+// for members after taking it, so at least one side sees the other. Production never takes a bundle.
 
 var bundle = part{slot: lease.BundleNumber}
 

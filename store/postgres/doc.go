@@ -145,7 +145,7 @@
 //   - If the role has no privileges on the sequences, the problem goes undetected. "quorate check"
 //     reports that it could not check them.
 //
-// SendTx, services in other languages and earlier releases send events without this check, so run
+// SendTx and services in other languages send events without this check, so run
 // "quorate migrate" before a switchover.
 //
 // # Trusted owners

@@ -54,7 +54,7 @@ func (m *machine) claim() {
 	}
 	if h.OrderFrom == 0 {
 		h.OrderFrom = len(m.log.entries)
-		// Release 0.3 has written last, which does not note that it has lacked a marker.
+		// Release 0.3 wrote last, and did not note that it lacked a marker.
 		for _, marker := range m.log.markers {
 			if isTrue(marker) {
 				m.log.miss(marker)

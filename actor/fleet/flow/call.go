@@ -189,8 +189,8 @@ func (m *machine) endCall(call *runlog.Entry, r replies.Result) {
 
 var errNoValue = errors.New("the handler does not reply: it was not set with OnCall")
 
-// A reply normally comes as an event. But release 0.3 only stores the reply, as does a process that dies just after it
-// has dropped a call; and a call may be deleted. So a run also polls ("looks") for replies, each time that a call's
+// A reply normally comes as an event. But a process that dies just after it has dropped a call only stores the
+// reply, and a call may be deleted. So a run also polls ("looks") for replies, each time that a call's
 // age has doubled.
 const (
 	firstLook = time.Minute
@@ -257,7 +257,7 @@ func (m *machine) actOnLook(call *runlog.Entry, r replies.Result) error {
 		return m.saveIfLarge()
 	case r.State == replies.Parked:
 		m.turn.Worker.Warn("a run waits for a call that is parked", fmt.Errorf("call %q of %q: %s", call.Name, call.Child, r.Text))
-		if m.header.AwaitsCalls { // a process of release 0.4 may have ignored the withdrawal
+		if m.header.AwaitsCalls { // release 0.4 ignored withdrawals
 			return m.turn.Calls.Withdraw(call)
 		}
 	}

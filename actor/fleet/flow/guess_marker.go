@@ -270,7 +270,7 @@ func (m *machine) branchAfter(marker *runlog.Entry) (place int, known bool) {
 	// A marker that is false was added after the steps of the old branch.
 	place = min(max(marker.After, 0), marker.Place)
 	if place == marker.Place-1 && m.log.entries[place].Skips > 0 {
-		// Release 0.4 names the step before the marker, even if that too was added after the old branch.
+		// Release 0.4 named the step before the marker, even if that too was added after the old branch.
 		place = 0
 	}
 	return place, m.knowsOrder(marker)

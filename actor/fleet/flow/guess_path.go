@@ -11,7 +11,7 @@ import (
 // shifts those, each gets another's result. This file notices that from the steps between them.
 //
 // An entry notes the latest one that the code had not come to when it was added. That tells a step which was added at
-// the top from one that has moved. Release 0.3 drops these notes when it writes, and entries without them are not judged.
+// the top from one that has moved. Release 0.3 wrote no such notes, and entries without them are not judged.
 
 // site identifies a place in the code, with the calls that lead to it.
 type site uint64

@@ -5,6 +5,6 @@
 // Users' texts decide nothing. A search for a word only spares a row from being parsed, and never is the answer.
 // No form in SQL is ever null, so NOT turns it round.
 //
-// These facts have no columns, since workers of earlier releases write the same rows, and would leave a column missing or
+// These facts have no columns, since stored rows and workers of the newest release would leave a column missing or
 // stale. A new fact that SQL needs gets a column, and never a marker in a text.
 package facts

@@ -49,7 +49,7 @@ func SQLHasWithdrawn(d engine.Dialect, e string) string { return inHistory(d, e,
 
 func inHistory(d engine.Dialect, e, key string) string { return SQLHas(d, e+".data", "history", key) }
 
-// SQLMayBeJob is about a finished execution. Earlier releases and operators end a job without its record. What they leave
+// SQLMayBeJob is about a finished execution. Operators end a job without its record, as earlier releases did. What they leave
 // looks like any other execution whose id may be used again, or that was cancelled before it had a state. Only the view
 // has to guess so: in Go the definition tells.
 func SQLMayBeJob(d engine.Dialect, e string) string {

@@ -29,7 +29,7 @@ func Note(since time.Time, pid int, host string) string {
 	return fmt.Sprintf(NoteStart+"%s in process %d on %s", since.UTC().Format(time.RFC3339), pid, strings.Join(strings.Fields(host), "-"))
 }
 
-// What may follow a note. It has no space, so that release 0.3 takes it for a part of the host's name.
+// What may follow a note. It has no space.
 const (
 	// UntilMark goes before the time up to which the note holds.
 	UntilMark = ",until="

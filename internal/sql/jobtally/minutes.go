@@ -17,7 +17,7 @@ const minuteSeconds = int64(time.Minute / time.Second)
 
 func minuteOf(t time.Time) int64 { return t.Unix() / minuteSeconds * minuteSeconds }
 
-// storedHour is an item of a row. The last one also has the minutes and the process, where release 0.5 passes over them.
+// storedHour is an item of a row. The last one also has the minutes and the process.
 type storedHour struct {
 	Hour
 	Process string `json:"process,omitempty"`

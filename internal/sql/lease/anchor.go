@@ -1,13 +1,8 @@
 package lease
 
-// KnowsAnchors begins the ids of providers that can take over tied slots. In a member's token the id follows a plus.
-const KnowsAnchors = "a-"
-
-// KnowsStore7 begins the ids of providers since version 7 of the store. It tells them from those of release 0.4.
-const KnowsStore7 = KnowsAnchors + "7-"
-
-// KnowsStore8 begins them since version 8. It tells them from those of release 0.5.
-const KnowsStore8 = KnowsStore7 + "8-"
+// KnowsStore8 begins the ids of providers. In a member's token the id follows a plus. Release 0.12 takes a worker
+// without it for an old one, and then holds back work.
+const KnowsStore8 = "a-7-8-"
 
 // An anchor is a lease that stands for many slots: a reader of the read-write lock AnchorName. The
 // token of a slot is an id of IDLength bytes, a slash, and the token of its holder's anchor. The id is unique only

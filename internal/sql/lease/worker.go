@@ -25,6 +25,6 @@ func Worker(token string) (name, identity string) {
 	return name, identity
 }
 
-// TokenPrefix begins the tokens of package coordination since store schema 4. During a rolling
-// upgrade it tells the processes of earlier releases apart, whose tokens have none.
+// TokenPrefix begins the tokens of package coordination. Release 0.12 takes a worker without it
+// for an old one, and then stops publishing and migrating states.
 const TokenPrefix = "v2."

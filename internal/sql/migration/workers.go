@@ -11,7 +11,8 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// IsOwnWorker selects the anchors in quorate_rwlock_holders that workers of this release have taken.
+// IsOwnWorker selects the anchors in quorate_rwlock_holders that workers of this version of the store have taken.
+// A new version has to add its own mark to the ids of providers, and look for that here.
 const IsOwnWorker = lease.IsAnchor + ` AND token LIKE '%+` + lease.KnowsStore8 + `%'`
 
 // AwaitWorkers refuses if a worker of this release renews its anchor. For one that was killed it waits until its

@@ -136,7 +136,7 @@ func (s *Step) CancelChildren() {
 	x, upTo := s.Commit.Execution, s.Spawned()
 	limit := maxCancels
 	if s.Family.stored == 0 {
-		limit = int(upTo) + 1 // a process of an earlier release would not go on
+		limit = int(upTo) + 1 // children in their parent's JSON are cancelled in one commit
 	}
 	running, err := s.Family.FirstRunning(record.CancelledUpTo.Of(x), limit, s.Changed)
 	s.Check(err)

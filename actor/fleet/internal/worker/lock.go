@@ -21,8 +21,7 @@ import (
 // collision or an unreachable database prevents that, the slot is not released until the handler ends. The handler is
 // cancelled after the grace period.
 
-// lockCount is the number of distinct locks. It is limited because releases up to 0.5 never delete the rows of these
-// locks. It must not change, because all releases must agree on an execution's lock.
+// lockCount is the number of distinct locks. It must not change, because all processes must agree on an execution's lock.
 const lockCount = 1 << 20
 
 // executionLocks acquires the locks of executions.

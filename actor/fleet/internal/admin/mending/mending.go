@@ -1,7 +1,5 @@
 // Package mending has the actions that depend on more than an execution's status: mend, retry-step and restart.
 // Each makes a plan for an execution, or refuses. So what an operator is asked about is what is done.
-//
-// Plans only send events and store states that release 0.3 knows too.
 package mending
 
 import (

@@ -18,7 +18,7 @@ const (
 	TooLate  = "too_late"
 )
 
-// passingMember follows the verdict of such a reply, where earlier releases do not look.
+// passingMember follows the verdict of such a reply.
 const passingMember = "passing"
 
 type passing struct{ error }

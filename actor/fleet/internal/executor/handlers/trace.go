@@ -140,7 +140,7 @@ func tracedEvent(e *store.InboxEntry, withPayload bool) timeline.Event {
 // tracedDueTime returns when e was due, or the zero time if its row does not show that. A row's due time can also be a
 // marker: times up to [inboxrow.DelegatedAt] mean that the row is urgent or delegated, for example.
 func tracedDueTime(e *store.InboxEntry) time.Time {
-	// A replay, or a delegation by release 0.5, replaces the row's due time with a marker. The time of creation can
+	// A replay replaces the row's due time with a marker, as a delegation did in release 0.5. The time of creation can
 	// stand in for the due time, but not for a timer, which was created long before it was due.
 	rowHasDueTime := e.At.After(inboxrow.DelegatedAt)
 	isTimer := strings.HasPrefix(e.Event.Kind, record.TimerPrefix)

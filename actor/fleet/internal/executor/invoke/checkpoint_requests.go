@@ -23,8 +23,7 @@ import (
 // bundle links to the one before it. The shelf is all bundles of an event.
 //
 // The requests do not take effect with the checkpoint, because a job that later fails permanently must leave no writes.
-// The requests of a workflow's step are stored next to its cursors: see step_cursors.go. Earlier releases ignore both
-// formats, and lose the requests if they finish the work.
+// The requests of a workflow's step are stored next to its cursors: see step_cursors.go.
 
 const (
 	// maxPartBytes limits one row of a bundle. A larger bundle is split into several rows.

@@ -101,7 +101,7 @@ func newStepCursors(code *Code, entry StepEntry) (*stepCursors, error) {
 // them.
 func OpenPage(kept json.RawMessage) int64 {
 	var cursors map[string]cursorRequests
-	_ = json.Unmarshal(kept, &cursors) // Release 0.4 stores nothing here, which means the first page.
+	_ = json.Unmarshal(kept, &cursors) // Release 0.4 stored nothing here, which means the first page.
 	page := int64(firstPage)
 	for _, c := range cursors {
 		page = max(page, c.Count)
@@ -136,7 +136,7 @@ func (c *stepCursors) Recall(ctx context.Context, name string) (text string, fou
 	}
 	// Tell the ledger the position from which the code continues. It becomes part of the keys of emitted entries.
 	if found {
-		ledger.Reach(max(c.stored[name].Count, firstPage), memo) // Earlier releases store no count.
+		ledger.Reach(max(c.stored[name].Count, firstPage), memo) // Earlier releases stored no count.
 	} else {
 		ledger.Miss(name, memo)
 	}

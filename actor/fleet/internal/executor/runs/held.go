@@ -14,7 +14,7 @@ import (
 
 // A question is an event that the run's function answers. If the run cannot answer it yet, the question is held: one
 // commit removes the event and sends it again with a later due time. A held question therefore blocks no other event,
-// and looks like an ordinary delayed call to its caller, to operators and to earlier releases.
+// and looks like an ordinary delayed call to its caller and to operators.
 
 // Hold implements [turn.Questions]. It adds a copy of e that is due at until to the next commit.
 func (t *runTurn) Hold(e turn.Event, until time.Time) {

@@ -15,7 +15,7 @@ import (
 // again with a later due time, and so are the messages behind it. The commit that ends the run makes them due again, in
 // their original order.
 
-// nextRunDelay is how far such an event is postponed. The delay must be finite, because an operator or release 0.4 may
+// nextRunDelay is how far such an event is postponed. The delay must be finite, because an operator may
 // end the run without making the event due again.
 const nextRunDelay = time.Minute
 

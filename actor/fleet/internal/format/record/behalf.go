@@ -4,7 +4,7 @@ import "github.com/quorate/quorate/store"
 
 // One chosen id may have the children of several parents in turn, so it does not tell whose messages and children are
 // found under it. Therefore what such a child publishes or spawns names that child's parent. Only an erasure reads this.
-// Releases up to 0.4 neither write nor mind it.
+// Releases up to 0.4 did not write it.
 
 // BehalfKey is in the Meta of a message or a start, and in the History of the child that the start begins.
 const BehalfKey = "quorate_on_behalf_of"

@@ -13,7 +13,7 @@ import (
 )
 
 // A job's start is removed with the commit that ends the job. So that commit keeps in History what operators want to
-// know later, and what a failed job needs to run again. Releases up to 0.4 neither write nor mind it.
+// know later, and what a failed job needs to run again. Releases up to 0.4 did not write it.
 
 const (
 	jobKey     = inboxrow.JobRecord // in History: a [Job]

@@ -6,8 +6,7 @@ import (
 	"time"
 )
 
-// A named limit has three sorts of rows in quorate_permits, which the column definition_id tells apart. Releases up to
-// 0.4 list them as ledgers, and do nothing else with them.
+// A named limit has three sorts of rows in quorate_permits, which the column definition_id tells apart.
 const (
 	// NamedLimitPrefix and the limit's name are the definition of its ledgers. Their names are [RunningBound] and [RateBound],
 	// with [ByGroup] if it has a By.

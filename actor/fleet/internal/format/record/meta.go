@@ -65,7 +65,7 @@ type Schedule struct {
 	Zone string    `json:"zone,omitempty"`
 	Tick time.Time `json:"tick"`
 	Key  string    `json:"key"` // the id of the tick's event
-	// Last is the tick before. Releases up to 0.5 leave it out.
+	// Last is the tick before. Releases up to 0.5 left it out.
 	Last time.Time `json:"last,omitzero"`
 }
 

@@ -1,6 +1,6 @@
 // Package record is the format in which a fleet stores its executions and events: their names and kinds,
 // the keys of History and Meta, and the phase that follows from them. No other package reads or writes
-// those keys. Processes of earlier releases share the database, so none of this may change.
+// those keys. Stored rows have them, and processes of the newest release share the database, so none of this may change.
 package record
 
 import (
@@ -74,7 +74,6 @@ type Wake struct {
 	// so it ends only the backoff of events that the request has covered.
 	CancelledUpTo int64 `json:"cancelled_up_to,omitempty"`
 	// GivenUp is an event whose handler is called again if it hangs. Hung asks the same for the steps of a run.
-	// Release 0.3 ignores both.
 	GivenUp int64 `json:"given_up,omitempty"`
 	Hung    bool  `json:"give_up_hung,omitempty"`
 	// Outside tells that another service has changed the status.

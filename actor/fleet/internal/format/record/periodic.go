@@ -23,7 +23,7 @@ type TickInput struct {
 	Tick time.Time `json:"tick,omitzero"`
 }
 
-// PeriodicState is the state of the schedule's execution. Releases up to 0.6 leave it as it is.
+// PeriodicState is the state of the schedule's execution. Releases up to 0.6 did not write it.
 type PeriodicState struct {
 	// AsJobs tells that the last tick was sent as a job.
 	AsJobs bool `json:"as_jobs,omitzero"`

@@ -210,7 +210,7 @@ func WasParkedAsRun(x *store.Execution) bool { return x.History.Has(runParkedBy)
 func RunParkedBy(x *store.Execution) (id string) {
 	if x.Status == store.StatusSuspended && (IsRun(x) || x.History.Has(runParkedBy)) {
 		_, _ = x.History.Get(runParkedBy, &id)
-		_, _ = x.History.Get(HaltedByKey, &id) // release 0.3 writes only this
+		_, _ = x.History.Get(HaltedByKey, &id) // release 0.3 wrote only this
 	}
 	return id
 }

@@ -3,7 +3,7 @@ package record
 import "github.com/quorate/quorate/store"
 
 // Work that was enqueued under a prefix gives it to the ids that it generates. Its own id cannot tell that, since an
-// application may choose one of the same form. Releases up to 0.6 neither write nor mind the key.
+// application may choose one of the same form. Releases up to 0.6 did not write the key.
 
 // prefixKey is in the Meta of a start, and in the History of the execution that the start begins.
 const prefixKey = "quorate_prefix"

@@ -10,7 +10,7 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// A rerun is a new job that an operator has made from the record of a finished job. Releases up to 0.7 run it as any other job.
+// A rerun is a new job that an operator has made from the record of a finished job.
 
 // rerunMeta is in the Meta of a rerun's start. Its value is the [Job.Fingerprint] of the original.
 const rerunMeta = "quorate_rerun_of"

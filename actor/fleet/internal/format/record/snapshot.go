@@ -23,7 +23,7 @@ const (
 // Snapshot tells which transactions had ended at some moment. It is empty where that is not known, or of no use.
 type Snapshot string
 
-// cutoff is the snapshot that goes with a sequence number. An earlier release changes the number without knowing of
+// cutoff is the snapshot that goes with a sequence number. Earlier releases changed the number without knowing of
 // the snapshot, so the cutoff repeats the number, and counts only while the two agree.
 type cutoff struct {
 	UpTo     int64    `json:"up_to"`

@@ -16,7 +16,7 @@ import (
 // format must not change.
 
 const (
-	// subjectMeta is in the Meta of a start that was stored because its subject was free. Releases up to 0.7 ignore it.
+	// subjectMeta is in the Meta of a start that was stored because its subject was free.
 	subjectMeta = "quorate_for"
 
 	maxSubjectBytes = 128

@@ -4,7 +4,7 @@ import "github.com/quorate/quorate/store"
 
 // A run that is about to compensate withdraws its calls. Each withdrawal is a request to cancel, so that it goes before
 // the callee's other events, needs no permit, and waits for a handler that runs in another process. It is signed with a
-// mark that no child has, so release 0.4 takes it for a request that cancels nothing, and the call is then awaited.
+// mark that no child has.
 
 const (
 	withdrawsMeta = "quorate_withdraws" // in the Meta of a withdrawal: the id of the call

@@ -48,20 +48,20 @@ type Header struct {
 	// RetryWithParent takes the place of RetryFrom in a child, which may go on only if its parent can.
 	RetryWithParent string `json:"retry_with_parent,omitempty"`
 	// Reopens has the places of the entries with which a retry goes on after the run has failed by a child. It is empty where that
-	// would be unsound, as RetryFrom is. Releases up to 0.6 write neither this nor RetryWithParent.
+	// would be unsound, as RetryFrom is. Releases up to 0.6 wrote neither this nor RetryWithParent.
 	Reopens []int `json:"reopens,omitempty"`
 	// Build identifies the program that has added all entries from the place BuildFrom on.
 	Build     string `json:"build,omitempty"`
 	BuildFrom int    `json:"build_from,omitempty"`
-	// OrderFrom is the place from which entries have [Entry.Skips] and [Entry.After]. Release 0.3 drops those
-	// from the entries that it writes, and this from the header.
+	// OrderFrom is the place from which entries have [Entry.Skips] and [Entry.After]. Release 0.3 wrote
+	// neither those nor this.
 	OrderFrom int `json:"order_from,omitempty"`
 	// Labels stand for those that its function has set, by name, so that a replay does not write them again.
 	Labels map[string]string `json:"labels,omitempty"`
 	// Holding is the id of a message or question that the run has taken in, and whose turn has not ended. It outlasts
 	// the journal, which tells the same until the run continues as new.
 	Holding string `json:"holding,omitempty"`
-	// HeldUntil is when the calls are due that wait for the run, or 0. Earlier releases drop it, and decide those calls then.
+	// HeldUntil is when the calls are due that wait for the run, or 0.
 	HeldUntil int64 `json:"held_until,omitempty"`
 	// Looked is when it last looked for the replies to its calls.
 	Looked int64 `json:"looked,omitempty"`
@@ -78,10 +78,10 @@ type Header struct {
 	// LateBytes is the room that messages have taken in its journal since it failed.
 	LateBytes int `json:"late_bytes,omitempty"`
 	// LoggedUpTo is the place of the entry for which the function last paused, and LoggedAll tells that it has returned
-	// since. Both are set only if the function uses flow.Run.Logger. Release 0.7 drops them.
+	// since. Both are set only if the function uses flow.Run.Logger.
 	LoggedUpTo int  `json:"logged_up_to,omitempty"`
 	LoggedAll  bool `json:"logged_all,omitempty"`
-	// Version is that of flow.WithVersion, or 0. It is stored beside the header, from which release 0.6 would drop it.
+	// Version is that of flow.WithVersion, or 0. It is stored beside the header.
 	Version int `json:"-"`
 	// Position is written beside the header, and not read back.
 	Position record.Position `json:"-"`
@@ -148,7 +148,6 @@ const (
 	First   Kind = "first"  // its value is the winner's name
 	Change  Kind = "change" // its value is true for the new code
 
-	// Release 0.3 parks a run that has one of these.
 	Call    Kind = "call"   // its value is the reply
 	Answer  Kind = "answer" // its value is the input of the call that was accepted
 	Exec    Kind = "exec"
@@ -185,7 +184,7 @@ type Entry struct {
 	Due int64 `json:"due,omitempty"`
 	// Clock is what flow.Run.Now returned after the function received this outcome, or 0.
 	Clock int64 `json:"clock,omitempty"`
-	// Order numbers messages and the ends of children as they were stored, from 1. Release 0.3 leaves it out.
+	// Order numbers messages and the ends of children as they were stored, from 1. Release 0.3 left it out.
 	Order int `json:"order,omitempty"`
 	// Attempts counts those that have ended, and Forgiven those before an operator's last retry.
 	Attempts int `json:"attempts,omitempty"`
@@ -202,14 +201,14 @@ type Entry struct {
 	After  int  `json:"after,omitempty"`
 	Missed bool `json:"missed,omitempty"`
 	// OtherWay has the unnumbered names of the steps that would have followed a marker with the other answer. Releases up to
-	// 0.5 leave it out.
+	// 0.5 left it out.
 	OtherWay []string `json:"other_way,omitempty"`
 	// Key ends a step's idempotency key, if its name does not.
 	Key string `json:"key,omitempty"`
 	// Digest stands for a child's name and input.
 	Digest string `json:"digest,omitempty"`
 	// Fitted tells that a value from outside the run had the fields of the type that first read it. Otherwise Declared has
-	// the paths of that type's fields. Release 0.4 drops those, and sets Fitted unless the value looks renamed.
+	// the paths of that type's fields. Release 0.4 dropped those, and set Fitted unless the value looked renamed.
 	Fitted   bool     `json:"fitted,omitempty"`
 	Declared []string `json:"declared,omitempty"`
 	// Final tells that an Undo also follows success.
@@ -219,7 +218,7 @@ type Entry struct {
 	// Settled tells of such a call that its reply has come since, or that its run has closed without withdrawing it.
 	Settled bool `json:"settled,omitempty"`
 	// IsCancelledChild tells of a child that has ended as cancelled. Its state is Failed, since Cancelled would tell the
-	// function that its own run is. Releases up to 0.5 leave it out.
+	// function that its own run is. Releases up to 0.5 left it out.
 	IsCancelledChild bool `json:"cancelled_child,omitempty"`
 	// Cursors are those of a step that has not succeeded, by name.
 	Cursors map[string]json.RawMessage `json:"cursors,omitempty"`

@@ -69,7 +69,7 @@ func IsOpenJob(x *store.Execution, e *store.InboxEntry) bool {
 }
 
 // sameInstant is more than two stored times of one instant can differ, since that of an execution is a float. It has to
-// stay tiny: release 0.4 notes a parked event as the later one only if it was sent strictly before the run began.
+// stay tiny: release 0.4 noted a parked event as the later one only if it was sent strictly before the run began.
 const sameInstant = 2 * time.Microsecond
 
 // IsSuperseded reports whether an event is parked, and a later run has begun and finished under its id. An event

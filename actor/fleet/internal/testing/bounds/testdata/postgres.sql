@@ -11724,9 +11724,6 @@ SET checkpoints=coalesce(nullif(checkpoints,0),w.seq)
 FROM w
 WHERE quorate_inbox.seq=ANY(ARRAY[w.seq]) AND w.id IN ('',execution_id) AND strpos(event,w.fingerprint)>0;
 
--- members
-SELECT token FROM quorate_rwlock_holders WHERE name=? AND kind='r' AND deadline_us>?;
-
 -- mend earlier job
 DELETE
 FROM quorate_replies

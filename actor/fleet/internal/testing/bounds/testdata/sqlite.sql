@@ -9807,9 +9807,6 @@ SET checkpoints=coalesce(nullif(checkpoints,0),w.seq)
 FROM w
 WHERE quorate_inbox.seq=w.seq AND checkpoints=0 AND w.id IN ('',CAST(execution_id AS TEXT)) AND instr(event,w.fingerprint)>0;
 
--- members
-SELECT token FROM quorate_rwlock_holders WHERE name=? AND kind='r' AND deadline_us>?;
-
 -- mend earlier job
 DELETE
 FROM quorate_replies

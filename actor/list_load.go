@@ -98,6 +98,7 @@ func newLoadedPage(page store.Page, items []loadedItem) (loadedPage, error) {
 		isReplaced := item.err == nil && item.execution.DefinitionID != page.Items[i].DefinitionID
 		switch {
 		case isDeleted, isReplaced:
+		case item.err == nil && isFleetWork(item.execution):
 		case item.err == nil, errors.Is(item.err, store.ErrInvalidData):
 			loaded.items = append(loaded.items, item)
 		default:

@@ -3,6 +3,8 @@ package actor
 import (
 	"fmt"
 
+	"github.com/quorate/quorate/internal/sql/facts"
+	"github.com/quorate/quorate/internal/sql/inboxrow"
 	"github.com/quorate/quorate/store"
 )
 
@@ -14,10 +16,22 @@ func (rs *recordSet) checkDefinition() error {
 	return nil
 }
 
-// decode sets value to the data of e, unless e belongs to another definition.
+// decode sets value to the data of e, unless e belongs to another definition, or to a job or workflow.
 func (rs *recordSet) decode(op string, e *store.Execution, value any) error {
 	if e.DefinitionID != rs.definition {
 		return fmt.Errorf("%w in the definition %q: the id belongs to %q", &store.NotFoundError{ID: e.ID}, rs.definition, e.DefinitionID)
 	}
+	if isFleetWork(e) {
+		return fmt.Errorf("%w among the records of %q: the id belongs to a job or workflow of that name", &store.NotFoundError{ID: e.ID}, rs.definition)
+	}
 	return rs.codec.decode(op, e, value)
+}
+
+// isFleetWork reports whether a fleet keeps e for a job, a workflow or a schedule, or for work that has not begun. Such
+// an execution is no record, whatever its definition is named. The state of handlers is one.
+func isFleetWork(e *store.Execution) bool {
+	isJobOrRun := facts.IsJob(e.History) || facts.IsRun(e.History)
+	isUnbegun := e.Context.Len() == 0 && facts.MayLackFirstEvent(e.History)
+	isSchedule := !e.CreatedAt.IsZero() && e.ID == inboxrow.PeriodicPrefix+e.DefinitionID
+	return isJobOrRun || isUnbegun || isSchedule
 }

@@ -73,7 +73,7 @@ func OnCall[S, In, Out any](d *Definition[S], kind string, handle func(ctx conte
 //
 // [Method.Send] starts a job at an id that you choose. Job ids are reusable, as with [WithReuse]: a job that
 // is sent while another is running at the same id runs afterwards. A job scheduled with [At] joins its id's
-// queue when it falls due.
+// queue when it falls due. A job is parked if its id belongs to another definition, or to a record of [actor.RecordsOf].
 //
 // [Fleet.Cancel] cancels the context of a running job. If the job's function still succeeds, the job ends as done.
 // A job that has already failed permanently still completes its [OnJobFailure] handler.

@@ -24,6 +24,9 @@ import (
 // definitions except those of [Periodic]. To exempt a definition from that default, for example so that its ids
 // cannot be used again, give it WithRetention(0, 0).
 //
+// Retention keeps the application's records that have the definition's name. For [Define], those are the executions
+// with neither a CreatedAt nor a FinishedAt: a fleet sets the first when it creates one, and the second when it ends one.
+//
 // Retention removes an execution only when it has expired according to both the process's clock and the database's.
 // On rqlite only the process's clock is used, so a clock that runs ahead removes executions early. While there are
 // rows to remove, retention uses about a tenth of the database's time, or more if it would otherwise fall behind.
@@ -126,7 +129,7 @@ func (f *Fleet) cleanUp(ctx context.Context, d *definition) {
 	defer tasks.Wait()
 	// One ending does not wait for the other, which may have a backlog of days.
 	for ending, keep := range map[cleanup.Ending]time.Duration{cleanup.Done: d.keepDone, cleanup.Failed: d.keepFailed} {
-		retention := &cleanup.Retention{Definition: d.name, Ending: ending, Keep: keep, Reuse: d.reuse, Job: d.job}
+		retention := &cleanup.Retention{Definition: d.name, Ending: ending, Keep: keep, Reuse: d.reuse, Job: d.job, Workflow: d.handlers.Workflow}
 		tasks.Go(func() {
 			retention.Run(ctx, f.tables(), func(err error) {
 				f.options.log.Warn("fleet: finished executions cannot be removed", "definition", d.name, "error", err)

@@ -114,7 +114,7 @@ func (d *database) fill(into string, n int, values string, args ...any) {
 func (d *database) finish(definition, prefix, status string, n int, from time.Time, apart time.Duration) {
 	d.t.Helper()
 	d.fill("executions(id,definition_id,version,quorate_listed,quorate_list,quorate_moved,data)", n,
-		"'%s'||i,'%s',1,1,'%s',%d+i*%d,'{}'", prefix, definition, status, from.UnixMicro(), apart.Microseconds())
+		`'%s'||i,'%s',1,1,'%s',%d+i*%d,'{"context":{},"created_at":1}'`, prefix, definition, status, from.UnixMicro(), apart.Microseconds())
 }
 
 func (d *database) wait(definition, prefix string, n int, due int64) {
@@ -317,7 +317,7 @@ func TestRetentionTakesMoreOnlyToKeepUp(t *testing.T) {
 
 func TestLongHistoriesGoFewAtATime(t *testing.T) {
 	inFakeTime(t, func(t *testing.T, d *database) {
-		d.fill("executions(id,definition_id,version,quorate_listed,quorate_list,quorate_moved,data)", 10, "'x'||i,'job',2000,2000,'DONE',1000,'{}'")
+		d.fill("executions(id,definition_id,version,quorate_listed,quorate_list,quorate_moved,data)", 10, `'x'||i,'job',2000,2000,'DONE',1000,'{"created_at":1}'`)
 		d.fill("processed_events(execution_id,event_id)", 20_000, "'x'||(1+i%%10),i")
 		d.retain("job", time.Hour)
 		d.await("processed_events", 0)

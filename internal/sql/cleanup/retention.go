@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/internal/base/retry"
+	"github.com/quorate/quorate/internal/sql/facts"
 	"github.com/quorate/quorate/internal/sql/plan"
 	"github.com/quorate/quorate/internal/sql/query"
 	"github.com/quorate/quorate/store/engine"
@@ -61,6 +62,8 @@ type Retention struct {
 	Reuse bool
 	// Job tells that their ids may have earlier jobs.
 	Job bool
+	// Workflow tells that they are runs.
+	Workflow bool
 
 	purger   Purger
 	passed   time.Time // the last pass took those that had finished before
@@ -147,16 +150,18 @@ func (r *Retention) pass(ctx context.Context, db DB) (looked time.Duration, err 
 	}
 	for more := true; more; {
 		asked, size := time.Now(), r.purger.appetite()
-		victims, err := r.page(ctx, db, at, upTo, size)
+		victims, next, err := r.page(ctx, db, at, upTo, size)
 		if err != nil {
 			return looked, fmt.Errorf("list finished executions: %w", err)
 		}
 		reading += time.Since(asked)
-		if len(victims) == 0 {
+		if next.read == 0 {
 			break
 		}
-		last := victims[len(victims)-1]
-		at, more, r.notice.outdated = position{last.moved, last.ID}, len(victims) == size, true
+		at, more, r.notice.outdated = next.position, next.read == size, true
+		if len(victims) == 0 {
+			continue
+		}
 		if first == 0 {
 			asked := time.Now()
 			if events, err = dueEvents(db, r.Definition).members(ctx, db); err == nil {
@@ -209,20 +214,37 @@ type position struct {
 	id    string
 }
 
+// pageEnd is the last row of a page, and how many rows the page has read.
+type pageEnd struct {
+	position
+	read int
+}
+
 // page returns the next executions that finished before a time, the oldest first. They have to be old enough by the
 // database's clock too, so that a process whose clock is ahead removes nothing early.
-func (r *Retention) page(ctx context.Context, db DB, after position, before time.Time, size int) ([]*Victim, error) {
-	id, behind := query.InByteOrder(db.Engine.Traits().Dialect, "id"), "substr(?3,2)" // rqlite would take some ids for blobs
+//
+// It leaves out the application's records that have the definition's name. They count towards size, so that a request
+// reads no more however many there are.
+func (r *Retention) page(ctx context.Context, db DB, after position, before time.Time, size int) (victims []*Victim, end pageEnd, _ error) {
+	d := db.Engine.Traits().Dialect
+	id, behind := query.InByteOrder(d, "id"), "substr(?3,2)" // rqlite would take some ids for blobs
+	isOwn := facts.SQLMayBeOfHandlers(d, "executions")
+	if r.Job || r.Workflow {
+		isOwn = facts.SQLMayBeJobOrRun(d, "executions")
+	}
 	var parts []string
 	for _, list := range lists[r.Ending] {
-		parts = append(parts, `SELECT * FROM (SELECT `+id+` AS id,version AS version,commit_token AS token,quorate_moved AS moved FROM executions WHERE definition_id=?1 AND quorate_list='`+list+
+		parts = append(parts, `SELECT * FROM (SELECT `+id+` AS id,version AS version,commit_token AS token,quorate_moved AS moved,`+
+			`CASE WHEN `+isOwn+` THEN 1 ELSE 0 END AS own FROM executions WHERE definition_id=?1 AND quorate_list='`+list+
 			`' AND (quorate_moved,`+id+`)>(?2,`+behind+`) AND quorate_moved<?4 AND quorate_moved<?6 ORDER BY quorate_moved,`+id+` LIMIT ?5) q`)
 	}
 	rows, err := db.Rows(ctx, "expired executions", strings.Join(parts, " UNION ALL ")+` ORDER BY moved,id LIMIT ?5`,
 		engine.Text(r.Definition), engine.Int(after.moved), query.Bound(after.id), engine.Int(before.UnixMicro()), engine.Int(int64(size)), engine.Now(-r.Keep))
-	victims := make([]*Victim, len(rows))
-	for i, row := range rows {
-		victims[i] = &Victim{ID: row.Text(0), Definition: r.Definition, Version: row.Int(1), Token: new(row.Text(2)), moved: row.Int(3)}
+	for _, row := range rows {
+		end = pageEnd{position{row.Int(3), row.Text(0)}, len(rows)}
+		if row.Int(4) == 1 {
+			victims = append(victims, &Victim{ID: row.Text(0), Definition: r.Definition, Version: row.Int(1), Token: new(row.Text(2)), moved: row.Int(3)})
+		}
 	}
-	return victims, err
+	return victims, end, err
 }

@@ -29,6 +29,15 @@ func IsRun[H History](h H) bool { return h.Has(inboxrow.RunHeader) }
 // SQLIsRun is [IsRun].
 func SQLIsRun(d engine.Dialect, e string) string { return inHistory(d, e, inboxrow.RunHeader) }
 
+// IsJob reports whether an execution holds the record of a job that has ended.
+func IsJob[H History](h H) bool { return h.Has(inboxrow.JobRecord) }
+
+// MayLackFirstEvent reports whether an execution was stored, or ended, without having handled an event. An earlier
+// release may have left the mark in one that has a state by now.
+func MayLackFirstEvent[H History](h H) bool {
+	return h.Has(inboxrow.Unstarted) || h.Has(inboxrow.NoState)
+}
+
 // IsReusable reports whether an event may start an execution afresh once it has finished.
 func IsReusable[H History](h H) bool { return h.Has(inboxrow.Reusable) }
 
@@ -53,8 +62,22 @@ func inHistory(d engine.Dialect, e, key string) string { return SQLHas(d, e+".da
 // looks like any other execution whose id may be used again, or that was cancelled before it had a state. Only the view
 // has to guess so: in Go the definition tells.
 func SQLMayBeJob(d engine.Dialect, e string) string {
-	isEmpty := `coalesce(` + SQLText(d, e+".data", "context") + `='{}',false)`
-	return `(` + SQLIsReusable(d, e) + ` OR rtrim(` + e + `.quorate_list,'+')='CANCELLED' AND ` + isEmpty + `)`
+	return `(` + SQLIsReusable(d, e) + ` OR rtrim(` + e + `.quorate_list,'+')='CANCELLED' AND ` + hasEmptyContext(d, e) + `)`
+}
+
+// SQLMayBeJobOrRun is record.MayBeJobOrRun.
+func SQLMayBeJobOrRun(d engine.Dialect, e string) string {
+	isStateless := SQLHas(d, e+".data", "created_at") + ` AND ` + hasEmptyContext(d, e)
+	return `(` + SQLIsReusable(d, e) + ` OR ` + SQLIsRun(d, e) + ` OR ` + isStateless + `)`
+}
+
+// SQLMayBeOfHandlers is record.MayBeOfHandlers.
+func SQLMayBeOfHandlers(d engine.Dialect, e string) string {
+	return `(` + SQLHas(d, e+".data", "created_at") + ` OR ` + SQLHas(d, e+".data", "finished_at") + ` OR ` + SQLIsReusable(d, e) + `)`
+}
+
+func hasEmptyContext(d engine.Dialect, e string) string {
+	return `coalesce(` + SQLText(d, e+".data", "context") + `='{}',false)`
 }
 
 // The marks in the active path of a run: see record.Position. The name of its step is escaped, so it has neither.

@@ -41,6 +41,16 @@ const (
 	LastFailure = "last_failure"
 )
 
+// Unstarted is in the History of an execution that was stored before it had handled any event. NoState is in that of one
+// that went on or ended without its first event.
+const (
+	Unstarted = "unstarted_at_version"
+	NoState   = "quorate_no_state"
+)
+
+// PeriodicPrefix and the name of a periodic job are the id of the execution that holds its schedule.
+const PeriodicPrefix = "periodic/"
+
 // RunParkedBy is in the History of a parked run, even if the run has not begun.
 const RunParkedBy = "run_parked_by"
 

@@ -66,6 +66,8 @@ func (p *Process) LoadOf(ctx context.Context, definition, id string) (*store.Exe
 		return nil, nil
 	case err == nil && x.DefinitionID != definition:
 		return nil, fmt.Errorf("the execution %q is of another definition, %q: %w", id, x.DefinitionID, store.ErrNotFound)
+	case err == nil && p.Defines(definition) && !p.Rules(definition).Owns(x):
+		return nil, fmt.Errorf("the id %q belongs to a record: %w", id, store.ErrNotFound)
 	}
 	return x, err
 }

@@ -65,6 +65,9 @@ func (m mimic) object() store.Object {
 func (m mimic) execution(t *testing.T, id string) *store.Execution {
 	x := record.New("j", id)
 	x.Context = m.object()
+	if m.IntN(3) == 0 { // as in a record
+		x.CreatedAt = time.Time{}
+	}
 	if m.sometimes() {
 		x.ParentID = oneOf(m, "p", "a;is=retrying;b;v=1")
 	}
@@ -176,6 +179,8 @@ func TestEachFactIsTheSameInGoAndInSQL(t *testing.T) {
 			return x.Status == store.StatusRunning && facts.IsCurrent(x.ActivePath, x.Version)
 		})
 		ofExecution("retrying", isUnderWay+facts.SQLIsRetrying(d, "e"), func(x *store.Execution) bool { return record.PositionIn(x).State == record.StepRetrying })
+		ofExecution("may be a job or run", facts.SQLMayBeJobOrRun(d, "e"), record.MayBeJobOrRun)
+		ofExecution("may be of handlers", facts.SQLMayBeOfHandlers(d, "e"), record.MayBeOfHandlers)
 		ofExecution("may be a job", facts.SQLMayBeJob(d, "e"), func(x *store.Execution) bool {
 			return record.IsReusable(x) || x.Status == store.StatusCancelled && x.Context.Len() == 0
 		})

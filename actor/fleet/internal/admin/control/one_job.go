@@ -109,7 +109,7 @@ func (o Operator) EndUnbegun(ctx context.Context, stored *store.Execution, start
 // isAnothers reports whether the execution at the id of a start stands for other work, which the end of that job must not end.
 func isAnothers(x *store.Execution, start *store.InboxEntry) bool {
 	isHaltedByOther := record.PhaseOf(x) == record.Halted && !record.IsHaltedBy(x, start)
-	return x.DefinitionID != start.DefinitionID || isHaltedByOther || record.Overtakes(x, start)
+	return !lifecycle.MayHoldWorkOf(start.DefinitionID, x) || isHaltedByOther || record.Overtakes(x, start)
 }
 
 // DeleteJob removes a finished job with the earlier ones of its id. Unlike [Operator.Delete] it does not search the backlog, so it

@@ -87,7 +87,7 @@ func (o Operator) carryOutCancel(ctx context.Context, events lookup.Events, kind
 		return nil
 	}
 	stored, err := o.loadOrNil(ctx, events.ID)
-	if err != nil || stored != nil && stored.DefinitionID != events.Definition {
+	if err != nil || stored != nil && !lifecycle.MayHoldWorkOf(events.Definition, stored) {
 		return err
 	}
 	if failed, err := events.FindLasting(ctx, lifecycle.AwaitsOnFailure); failed != nil || err != nil {

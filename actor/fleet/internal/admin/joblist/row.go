@@ -95,7 +95,8 @@ func rowOf(it *tables.JobRow) (Row, bool) {
 	} else if row.State == jobrows.Failed {
 		row.NoRetry = mending.WhyFinal(x)
 	}
-	return row, row.IsRun || x.Status.Finished()
+	isRecord := row.Rank == tables.LastJob && !it.Unreadable && !record.MayBeJobOrRun(x)
+	return row, row.IsRun || x.Status.Finished() && !isRecord
 }
 
 func (row *Row) describeStart(it *tables.JobRow) {

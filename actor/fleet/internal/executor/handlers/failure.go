@@ -56,7 +56,7 @@ func (ex *Executor) hasFallback(e *store.InboxEntry) bool {
 func (ex *Executor) reachesHandler(e *store.InboxEntry, err error) bool {
 	x := ex.Stored
 	isLoaded := x != nil
-	isOwnExecution := isLoaded && x.DefinitionID == ex.def.Name
+	isOwnExecution := isLoaded && ex.def.Owns(x)
 	if !isOwnExecution || isStray(err) {
 		return false
 	}

@@ -38,7 +38,7 @@ func (ex *Executor) declineChild(start *store.InboxEntry) error {
 	}
 	// If the id belongs to another definition, the message is sent without a commit. A commit would change the version
 	// of that definition's execution, and make its next commit conflict.
-	if ex.Stored.DefinitionID != ex.def.Name {
+	if !ex.def.Owns(ex.Stored) {
 		return ex.sendDeclined(s, start)
 	}
 	return ex.AddStep(s)

@@ -189,7 +189,7 @@ func (ex *Executor) addTraceToCommit() error {
 // never stored. If the write fails, it only logs a warning, so that e is still parked.
 func (ex *Executor) traceParking(e *store.InboxEntry, failure string) {
 	isLoaded := ex.Stored != nil
-	hasOwnRow := isLoaded && isStored(ex.Stored) && ex.Stored.DefinitionID == ex.def.Name
+	hasOwnRow := isLoaded && isStored(ex.Stored) && ex.def.Owns(ex.Stored)
 	if !ex.def.Trace || !hasOwnRow {
 		return
 	}

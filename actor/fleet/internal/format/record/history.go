@@ -14,7 +14,7 @@ const (
 	// unstartedAt is in an execution that was stored before it had handled any event. It names a
 	// version, so a commit of a release that does not know it makes it void.
 	unstartedAt  Number = UnstartedKey
-	UnstartedKey        = "unstarted_at_version" // for SQL
+	UnstartedKey        = inboxrow.Unstarted // for SQL
 
 	WithdrawnUpTo   Number = inboxrow.Withdrawn   // the last event that was cancelled with the execution
 	RunningChildren Number = "running_children"   // how many have not ended
@@ -26,7 +26,7 @@ const (
 
 	HaltedByKey      = inboxrow.HaltedBy    // the id of the parked event; for SQL
 	withdrawnParked  = "withdrawn_parked"   // the ids of cancelled events that a replay may give, or has given, a higher number
-	noState          = "quorate_no_state"   // it went on or ended without its first event, and no handler has had its state
+	noState          = inboxrow.NoState     // it went on or ended without its first event, and no handler has had its state
 	reusable         = inboxrow.Reusable    // tells processes without the definition that it has WithReuse
 	parentDefinition = "parent_definition"  // where its end is sent
 	awaits           = "awaits:"            // and a definition: a program that spawned such children handles their ends

@@ -31,14 +31,14 @@ const (
 
 // The names of what the fleet keeps for itself.
 const (
-	SettingsID      = "quorate/fleet"  // the execution that holds the pauses; its trace is the audit log
-	PublisherPrefix = "publisher:"     // and a target: the definition of its messages
-	PeriodicPrefix  = "periodic/"      // and a job's name: its one execution
-	SlotsPrefix     = "fleet/"         // see [SlotsOf]
-	FullSlots       = "fleet-full"     // a worker takes part in them while it finds the database full
-	PermitsPrefix   = "fleet/permits/" // and a number: the lock under which a process holds permits
-	ChangedPrefix   = ".changed:"      // and a definition: the label of an execution whose status another service has set
-	RunTimer        = "workflow"       // a run's only timer
+	SettingsID      = "quorate/fleet"         // the execution that holds the pauses; its trace is the audit log
+	PublisherPrefix = "publisher:"            // and a target: the definition of its messages
+	PeriodicPrefix  = inboxrow.PeriodicPrefix // and a job's name: its one execution
+	SlotsPrefix     = "fleet/"                // see [SlotsOf]
+	FullSlots       = "fleet-full"            // a worker takes part in them while it finds the database full
+	PermitsPrefix   = "fleet/permits/"        // and a number: the lock under which a process holds permits
+	ChangedPrefix   = ".changed:"             // and a definition: the label of an execution whose status another service has set
+	RunTimer        = "workflow"              // a run's only timer
 )
 
 const (

@@ -13,7 +13,7 @@ import (
 // Verdicts on events that come before the table. The last four are for the runs of workflows.
 const (
 	Unreadable Verdict = "unreadable" // parked
-	Foreign    Verdict = "foreign"    // parked, since the execution is of another definition
+	Foreign    Verdict = "foreign"    // parked, since the execution is not the definition's: see [Rules.Owns]
 	Withdraw   Verdict = "withdraw"   // the call that it names is removed, unless that has begun
 	Poke       Verdict = "poke"       // the run is sent an event that gives it a turn
 	Retry      Verdict = "retry"      // the run goes on, if it has failed
@@ -44,10 +44,33 @@ func ForKind[T any](handlers map[string]T, kind string) (h T, ok bool) {
 	return h, ok
 }
 
+// Owns reports whether events of the definition may change x. They may not change an execution of another definition,
+// nor an application's record that has the name of a job or workflow. Handlers share their executions with typed calls,
+// but do not reuse the id of a record that has finished without them.
+func (r *Rules) Owns(x *store.Execution) bool {
+	switch {
+	case x.DefinitionID != r.Name:
+		return false
+	case x.Version == 0:
+		return true
+	case r.Job || r.Workflow:
+		return MayHoldWorkOf(r.Name, x)
+	case r.Reuse && x.Status.Finished():
+		return record.MayBeOfHandlers(x)
+	}
+	return true
+}
+
+// MayHoldWorkOf is [Rules.Owns] for a stored execution, and a job or workflow of which only the name is known.
+func MayHoldWorkOf(definition string, x *store.Execution) bool {
+	// The schedule of a periodic job may be older than the option that turns its ticks into jobs.
+	return x.DefinitionID == definition && (record.MayBeJobOrRun(x) || x.ID == record.PeriodicID(definition))
+}
+
 // Decide returns what an event does to x, which may hold steps that are not stored yet. first tells that
 // it has handled no event, and stopped are the timers that those steps have stopped. Ask [Rules.Restarts] before.
 func (r *Rules) Decide(x *store.Execution, first bool, stopped []string, e *store.InboxEntry) Verdict {
-	ours, wake := x.DefinitionID == r.Name, e.Event.Kind == record.WakeKind
+	ours, wake := r.Owns(x), e.Event.Kind == record.WakeKind
 	if e.Err != nil {
 		return Unreadable
 	} else if record.WithdrawnCall(&e.Event) != "" {
@@ -83,7 +106,7 @@ func (r *Rules) Decide(x *store.Execution, first bool, stopped []string, e *stor
 
 // holdsID reports whether a child cannot have the id that its start claims, even if x is only queued.
 func (r *Rules) holdsID(x *store.Execution, start *store.InboxEntry) bool {
-	return x.DefinitionID != r.Name || x.ParentID != "" || record.IsWithdrawn(x, start)
+	return !r.Owns(x) || x.ParentID != "" || record.IsWithdrawn(x, start)
 }
 
 func (r *Rules) input(x *store.Execution, e *store.InboxEntry) Input {
@@ -110,7 +133,7 @@ func (r *Rules) input(x *store.Execution, e *store.InboxEntry) Input {
 
 // forRun returns "" unless an event means something else to a workflow than to other definitions.
 func (r *Rules) forRun(x *store.Execution, e *store.InboxEntry) Verdict {
-	if !r.Workflow || x.DefinitionID != r.Name {
+	if !r.Workflow || !r.Owns(x) {
 		return ""
 	}
 	kind, begun, finished := e.Event.Kind, record.IsRun(x), x.Status.Finished()

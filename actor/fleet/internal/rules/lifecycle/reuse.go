@@ -17,7 +17,7 @@ import (
 // Restarts reports whether an event is handled as if its finished execution did not exist. That goes by
 // the definition, since an execution may have finished before it was marked as reusable.
 func (r *Rules) Restarts(x *store.Execution, e *store.InboxEntry) bool {
-	isReusable := r.Reuse && x.Status.Finished() && x.DefinitionID == r.Name
+	isReusable := r.Reuse && x.Status.Finished() && r.Owns(x)
 	if !isReusable || table[r.input(x, e)][record.Reusable] != Restart {
 		return false
 	}
@@ -77,7 +77,7 @@ func (r *Rules) IsForNextRun(x *store.Execution, e *store.InboxEntry) bool {
 // stored anyway. One that was terminated before its first step gets a commit for the mark.
 func (r *Rules) NeedsReuseMark(x *store.Execution, isCommitted bool) bool {
 	lacksMark := r.Reuse && !record.IsReusable(x) && x.DefinitionID == r.Name
-	return lacksMark && (isCommitted || x.Status.Finished())
+	return lacksMark && (isCommitted || x.Status.Finished() && r.Owns(x))
 }
 
 // MayHaveLeftovers reports whether an earlier run may have left timers or parked requests to cancel, which the first
@@ -144,7 +144,9 @@ type Target struct {
 	NextRun Found
 }
 
-func (t *Target) isDefinedWithReuse() bool { return t.Rules != nil && t.Rules.Reuse }
+func (t *Target) isDefinedWithReuse() bool {
+	return t.Rules != nil && t.Rules.Reuse && t.Rules.Owns(t.Stored)
+}
 
 // Verdict is [On] that goes by the definition too, since no worker may have marked a finished execution yet.
 func (t *Target) Verdict(in Input) Verdict {

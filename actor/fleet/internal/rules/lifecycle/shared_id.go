@@ -46,13 +46,13 @@ func cancelChildJob(c *Cancellation) (CancelDecision, MissingFact) {
 
 // Overtakes reports whether an event starts another job than the child for which x was stored. That job has no parent.
 func (r *Rules) Overtakes(x *store.Execution, e *store.InboxEntry) bool {
-	return r.Job && x.DefinitionID == r.Name && record.Overtakes(x, e)
+	return r.Job && r.Owns(x) && record.Overtakes(x, e)
 }
 
 // DeclinedAs returns the outcome that a parent hears after the verdict [Decline]: the id is taken, or the child was
 // cancelled with all jobs of that id. x may hold steps that are not stored yet.
 func (r *Rules) DeclinedAs(stored, x *store.Execution, start *store.InboxEntry) string {
-	if r.Job && stored.DefinitionID == r.Name && record.IsWithdrawn(x, start) {
+	if r.Job && r.Owns(stored) && record.IsWithdrawn(x, start) {
 		return record.Cancelled
 	}
 	return record.Taken

@@ -65,7 +65,7 @@ const (
 // DecideParking returns what has to be stored before an event is parked. isUnwanted tells that the event is a stray or
 // was refused, so that the execution does not need it to go on.
 func (r *Rules) DecideParking(stored *store.Execution, e *store.InboxEntry, isUnwanted bool) ParkingDecision {
-	if stored.DefinitionID != r.Name {
+	if !r.Owns(stored) {
 		return JustPark
 	}
 	restarts := r.Restarts(stored, e)

@@ -36,7 +36,7 @@ type WithdrawalDecision struct {
 // DecideWithdrawal returns what a withdrawal does.
 func (r *Rules) DecideWithdrawal(w *Withdrawal) (WithdrawalDecision, MissingFact) {
 	x := w.Execution
-	isOurs := x.DefinitionID == r.Name
+	isOurs := r.Owns(x)
 	isOpenRun := r.Workflow && isOurs && record.IsRun(x) && !x.Status.Finished()
 	if isOpenRun {
 		if awaitsEnd(x, w.CallID) {

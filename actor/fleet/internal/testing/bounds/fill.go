@@ -133,7 +133,7 @@ func (w *world) insert(n int, into, values string, args ...any) {
 
 func (w *world) executions(n int, prefix, definition string, status store.Status, moved time.Time) {
 	w.insert(n, `executions(id,definition_id,version,quorate_listed,commit_token,quorate_list,quorate_created,quorate_moved,data)`,
-		`'%[1]s'||i,'%[2]s',1,1,'0','%[3]s',%[4]d+i,%[4]d+i,'{"id":"%[1]s'||i||'","definition_id":"%[2]s","status":"%[3]s","version":1}'`,
+		`'%[1]s'||i,'%[2]s',1,1,'0','%[3]s',%[4]d+i,%[4]d+i,'{"id":"%[1]s'||i||'","definition_id":"%[2]s","status":"%[3]s","version":1,"created_at":1}'`,
 		prefix, definition, status, moved.UnixMicro())
 }
 

@@ -36,7 +36,7 @@ func beforeRemoval(eng engine.Engine, do func()) engine.Engine {
 // finishedLongAgo stores n executions of a definition that are done.
 func finishedLongAgo(t *testing.T, eng engine.Engine, definition string, n int) {
 	_, err := eng.Exec(t.Context(), []engine.Statement{{SQL: fmt.Sprintf(`WITH RECURSIVE g(i) AS (SELECT 1 UNION ALL SELECT i+1 FROM g WHERE i<%d)`+
-		` INSERT INTO executions(id,definition_id,version,quorate_listed,quorate_list,quorate_moved,data) SELECT 'old'||i,'%s',1,1,'DONE',%d,'{}' FROM g`,
+		` INSERT INTO executions(id,definition_id,version,quorate_listed,quorate_list,quorate_moved,data) SELECT 'old'||i,'%s',1,1,'DONE',%d,'{"context":{},"created_at":1}' FROM g`,
 		n, definition, time.Now().Add(-48*time.Hour).UnixMicro())}})
 	must(t, err)
 }

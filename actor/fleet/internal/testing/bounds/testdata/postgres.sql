@@ -8446,7 +8446,28 @@ LIMIT ?6;
 -- expired executions
 SELECT *
 FROM (
-  SELECT id COLLATE "C" AS id,version AS version,commit_token AS token,quorate_moved AS moved
+  SELECT id COLLATE "C" AS id,version AS version,commit_token AS token,quorate_moved AS moved,
+    CASE
+      WHEN (
+        CASE
+          WHEN strpos(CAST(executions.data AS TEXT),'"created_at"')>0
+            THEN quorate_json(CAST(executions.data AS TEXT),'created_at') IS NOT NULL
+          ELSE false
+        END
+          OR CASE
+            WHEN strpos(CAST(executions.data AS TEXT),'"finished_at"')>0
+              THEN quorate_json(CAST(executions.data AS TEXT),'finished_at') IS NOT NULL
+            ELSE false
+          END
+          OR CASE
+            WHEN strpos(CAST(executions.data AS TEXT),'"quorate_reusable"')>0
+              THEN quorate_json(quorate_json(CAST(executions.data AS TEXT),'history'),'quorate_reusable') IS NOT NULL
+            ELSE false
+          END
+      )
+        THEN 1
+      ELSE 0
+    END AS own
   FROM executions
   WHERE definition_id=?1
     AND quorate_list='DONE'
@@ -8459,7 +8480,28 @@ FROM (
 UNION ALL
 SELECT *
 FROM (
-  SELECT id COLLATE "C" AS id,version AS version,commit_token AS token,quorate_moved AS moved
+  SELECT id COLLATE "C" AS id,version AS version,commit_token AS token,quorate_moved AS moved,
+    CASE
+      WHEN (
+        CASE
+          WHEN strpos(CAST(executions.data AS TEXT),'"created_at"')>0
+            THEN quorate_json(CAST(executions.data AS TEXT),'created_at') IS NOT NULL
+          ELSE false
+        END
+          OR CASE
+            WHEN strpos(CAST(executions.data AS TEXT),'"finished_at"')>0
+              THEN quorate_json(CAST(executions.data AS TEXT),'finished_at') IS NOT NULL
+            ELSE false
+          END
+          OR CASE
+            WHEN strpos(CAST(executions.data AS TEXT),'"quorate_reusable"')>0
+              THEN quorate_json(quorate_json(CAST(executions.data AS TEXT),'history'),'quorate_reusable') IS NOT NULL
+            ELSE false
+          END
+      )
+        THEN 1
+      ELSE 0
+    END AS own
   FROM executions
   WHERE definition_id=?1
     AND quorate_list='DONE+'
@@ -8472,7 +8514,28 @@ FROM (
 UNION ALL
 SELECT *
 FROM (
-  SELECT id COLLATE "C" AS id,version AS version,commit_token AS token,quorate_moved AS moved
+  SELECT id COLLATE "C" AS id,version AS version,commit_token AS token,quorate_moved AS moved,
+    CASE
+      WHEN (
+        CASE
+          WHEN strpos(CAST(executions.data AS TEXT),'"created_at"')>0
+            THEN quorate_json(CAST(executions.data AS TEXT),'created_at') IS NOT NULL
+          ELSE false
+        END
+          OR CASE
+            WHEN strpos(CAST(executions.data AS TEXT),'"finished_at"')>0
+              THEN quorate_json(CAST(executions.data AS TEXT),'finished_at') IS NOT NULL
+            ELSE false
+          END
+          OR CASE
+            WHEN strpos(CAST(executions.data AS TEXT),'"quorate_reusable"')>0
+              THEN quorate_json(quorate_json(CAST(executions.data AS TEXT),'history'),'quorate_reusable') IS NOT NULL
+            ELSE false
+          END
+      )
+        THEN 1
+      ELSE 0
+    END AS own
   FROM executions
   WHERE definition_id=?1
     AND quorate_list='CANCELLED'
@@ -8485,7 +8548,28 @@ FROM (
 UNION ALL
 SELECT *
 FROM (
-  SELECT id COLLATE "C" AS id,version AS version,commit_token AS token,quorate_moved AS moved
+  SELECT id COLLATE "C" AS id,version AS version,commit_token AS token,quorate_moved AS moved,
+    CASE
+      WHEN (
+        CASE
+          WHEN strpos(CAST(executions.data AS TEXT),'"created_at"')>0
+            THEN quorate_json(CAST(executions.data AS TEXT),'created_at') IS NOT NULL
+          ELSE false
+        END
+          OR CASE
+            WHEN strpos(CAST(executions.data AS TEXT),'"finished_at"')>0
+              THEN quorate_json(CAST(executions.data AS TEXT),'finished_at') IS NOT NULL
+            ELSE false
+          END
+          OR CASE
+            WHEN strpos(CAST(executions.data AS TEXT),'"quorate_reusable"')>0
+              THEN quorate_json(quorate_json(CAST(executions.data AS TEXT),'history'),'quorate_reusable') IS NOT NULL
+            ELSE false
+          END
+      )
+        THEN 1
+      ELSE 0
+    END AS own
   FROM executions
   WHERE definition_id=?1
     AND quorate_list='CANCELLED+'
@@ -8501,7 +8585,28 @@ LIMIT ?5;
 -- expired executions
 SELECT *
 FROM (
-  SELECT id COLLATE "C" AS id,version AS version,commit_token AS token,quorate_moved AS moved
+  SELECT id COLLATE "C" AS id,version AS version,commit_token AS token,quorate_moved AS moved,
+    CASE
+      WHEN (
+        CASE
+          WHEN strpos(CAST(executions.data AS TEXT),'"created_at"')>0
+            THEN quorate_json(CAST(executions.data AS TEXT),'created_at') IS NOT NULL
+          ELSE false
+        END
+          OR CASE
+            WHEN strpos(CAST(executions.data AS TEXT),'"finished_at"')>0
+              THEN quorate_json(CAST(executions.data AS TEXT),'finished_at') IS NOT NULL
+            ELSE false
+          END
+          OR CASE
+            WHEN strpos(CAST(executions.data AS TEXT),'"quorate_reusable"')>0
+              THEN quorate_json(quorate_json(CAST(executions.data AS TEXT),'history'),'quorate_reusable') IS NOT NULL
+            ELSE false
+          END
+      )
+        THEN 1
+      ELSE 0
+    END AS own
   FROM executions
   WHERE definition_id=?1
     AND quorate_list='FAILED'
@@ -8514,10 +8619,174 @@ FROM (
 UNION ALL
 SELECT *
 FROM (
-  SELECT id COLLATE "C" AS id,version AS version,commit_token AS token,quorate_moved AS moved
+  SELECT id COLLATE "C" AS id,version AS version,commit_token AS token,quorate_moved AS moved,
+    CASE
+      WHEN (
+        CASE
+          WHEN strpos(CAST(executions.data AS TEXT),'"created_at"')>0
+            THEN quorate_json(CAST(executions.data AS TEXT),'created_at') IS NOT NULL
+          ELSE false
+        END
+          OR CASE
+            WHEN strpos(CAST(executions.data AS TEXT),'"finished_at"')>0
+              THEN quorate_json(CAST(executions.data AS TEXT),'finished_at') IS NOT NULL
+            ELSE false
+          END
+          OR CASE
+            WHEN strpos(CAST(executions.data AS TEXT),'"quorate_reusable"')>0
+              THEN quorate_json(quorate_json(CAST(executions.data AS TEXT),'history'),'quorate_reusable') IS NOT NULL
+            ELSE false
+          END
+      )
+        THEN 1
+      ELSE 0
+    END AS own
   FROM executions
   WHERE definition_id=?1
     AND quorate_list='FAILED+'
+    AND (quorate_moved,id COLLATE "C")>(?2,substr(?3,2))
+    AND quorate_moved<?4
+    AND quorate_moved<?6
+  ORDER BY quorate_moved,id COLLATE "C"
+  LIMIT ?5
+) q
+ORDER BY moved,id
+LIMIT ?5;
+
+-- expired executions
+SELECT *
+FROM (
+  SELECT id COLLATE "C" AS id,version AS version,commit_token AS token,quorate_moved AS moved,
+    CASE
+      WHEN (
+        CASE
+          WHEN strpos(CAST(executions.data AS TEXT),'"quorate_reusable"')>0
+            THEN quorate_json(quorate_json(CAST(executions.data AS TEXT),'history'),'quorate_reusable') IS NOT NULL
+          ELSE false
+        END
+          OR CASE
+            WHEN strpos(CAST(executions.data AS TEXT),'"quorate_workflow"')>0
+              THEN quorate_json(quorate_json(CAST(executions.data AS TEXT),'history'),'quorate_workflow') IS NOT NULL
+            ELSE false
+          END
+          OR CASE
+            WHEN strpos(CAST(executions.data AS TEXT),'"created_at"')>0
+              THEN quorate_json(CAST(executions.data AS TEXT),'created_at') IS NOT NULL
+            ELSE false
+          END
+            AND coalesce(quorate_json(CAST(executions.data AS TEXT),'context')='{}',false)
+      )
+        THEN 1
+      ELSE 0
+    END AS own
+  FROM executions
+  WHERE definition_id=?1
+    AND quorate_list='DONE'
+    AND (quorate_moved,id COLLATE "C")>(?2,substr(?3,2))
+    AND quorate_moved<?4
+    AND quorate_moved<?6
+  ORDER BY quorate_moved,id COLLATE "C"
+  LIMIT ?5
+) q
+UNION ALL
+SELECT *
+FROM (
+  SELECT id COLLATE "C" AS id,version AS version,commit_token AS token,quorate_moved AS moved,
+    CASE
+      WHEN (
+        CASE
+          WHEN strpos(CAST(executions.data AS TEXT),'"quorate_reusable"')>0
+            THEN quorate_json(quorate_json(CAST(executions.data AS TEXT),'history'),'quorate_reusable') IS NOT NULL
+          ELSE false
+        END
+          OR CASE
+            WHEN strpos(CAST(executions.data AS TEXT),'"quorate_workflow"')>0
+              THEN quorate_json(quorate_json(CAST(executions.data AS TEXT),'history'),'quorate_workflow') IS NOT NULL
+            ELSE false
+          END
+          OR CASE
+            WHEN strpos(CAST(executions.data AS TEXT),'"created_at"')>0
+              THEN quorate_json(CAST(executions.data AS TEXT),'created_at') IS NOT NULL
+            ELSE false
+          END
+            AND coalesce(quorate_json(CAST(executions.data AS TEXT),'context')='{}',false)
+      )
+        THEN 1
+      ELSE 0
+    END AS own
+  FROM executions
+  WHERE definition_id=?1
+    AND quorate_list='DONE+'
+    AND (quorate_moved,id COLLATE "C")>(?2,substr(?3,2))
+    AND quorate_moved<?4
+    AND quorate_moved<?6
+  ORDER BY quorate_moved,id COLLATE "C"
+  LIMIT ?5
+) q
+UNION ALL
+SELECT *
+FROM (
+  SELECT id COLLATE "C" AS id,version AS version,commit_token AS token,quorate_moved AS moved,
+    CASE
+      WHEN (
+        CASE
+          WHEN strpos(CAST(executions.data AS TEXT),'"quorate_reusable"')>0
+            THEN quorate_json(quorate_json(CAST(executions.data AS TEXT),'history'),'quorate_reusable') IS NOT NULL
+          ELSE false
+        END
+          OR CASE
+            WHEN strpos(CAST(executions.data AS TEXT),'"quorate_workflow"')>0
+              THEN quorate_json(quorate_json(CAST(executions.data AS TEXT),'history'),'quorate_workflow') IS NOT NULL
+            ELSE false
+          END
+          OR CASE
+            WHEN strpos(CAST(executions.data AS TEXT),'"created_at"')>0
+              THEN quorate_json(CAST(executions.data AS TEXT),'created_at') IS NOT NULL
+            ELSE false
+          END
+            AND coalesce(quorate_json(CAST(executions.data AS TEXT),'context')='{}',false)
+      )
+        THEN 1
+      ELSE 0
+    END AS own
+  FROM executions
+  WHERE definition_id=?1
+    AND quorate_list='CANCELLED'
+    AND (quorate_moved,id COLLATE "C")>(?2,substr(?3,2))
+    AND quorate_moved<?4
+    AND quorate_moved<?6
+  ORDER BY quorate_moved,id COLLATE "C"
+  LIMIT ?5
+) q
+UNION ALL
+SELECT *
+FROM (
+  SELECT id COLLATE "C" AS id,version AS version,commit_token AS token,quorate_moved AS moved,
+    CASE
+      WHEN (
+        CASE
+          WHEN strpos(CAST(executions.data AS TEXT),'"quorate_reusable"')>0
+            THEN quorate_json(quorate_json(CAST(executions.data AS TEXT),'history'),'quorate_reusable') IS NOT NULL
+          ELSE false
+        END
+          OR CASE
+            WHEN strpos(CAST(executions.data AS TEXT),'"quorate_workflow"')>0
+              THEN quorate_json(quorate_json(CAST(executions.data AS TEXT),'history'),'quorate_workflow') IS NOT NULL
+            ELSE false
+          END
+          OR CASE
+            WHEN strpos(CAST(executions.data AS TEXT),'"created_at"')>0
+              THEN quorate_json(CAST(executions.data AS TEXT),'created_at') IS NOT NULL
+            ELSE false
+          END
+            AND coalesce(quorate_json(CAST(executions.data AS TEXT),'context')='{}',false)
+      )
+        THEN 1
+      ELSE 0
+    END AS own
+  FROM executions
+  WHERE definition_id=?1
+    AND quorate_list='CANCELLED+'
     AND (quorate_moved,id COLLATE "C")>(?2,substr(?3,2))
     AND quorate_moved<?4
     AND quorate_moved<?6

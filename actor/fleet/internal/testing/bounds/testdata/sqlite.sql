@@ -6555,7 +6555,35 @@ LIMIT ?6;
 -- expired executions
 SELECT *
 FROM (
-  SELECT id AS id,version AS version,commit_token AS token,quorate_moved AS moved
+  SELECT id AS id,version AS version,commit_token AS token,quorate_moved AS moved,
+    CASE
+      WHEN (
+        CASE
+          WHEN instr(CAST(executions.data AS TEXT),'"created_at"')>0
+            THEN CASE
+              WHEN json_valid(CAST(executions.data AS TEXT)) THEN json_extract(CAST(executions.data AS TEXT),'$."created_at"')
+            END IS NOT NULL
+          ELSE false
+        END
+          OR CASE
+            WHEN instr(CAST(executions.data AS TEXT),'"finished_at"')>0
+              THEN CASE
+                WHEN json_valid(CAST(executions.data AS TEXT)) THEN json_extract(CAST(executions.data AS TEXT),'$."finished_at"')
+              END IS NOT NULL
+            ELSE false
+          END
+          OR CASE
+            WHEN instr(CAST(executions.data AS TEXT),'"quorate_reusable"')>0
+              THEN CASE
+                WHEN json_valid(CAST(executions.data AS TEXT))
+                  THEN json_extract(CAST(executions.data AS TEXT),'$."history"."quorate_reusable"')
+              END IS NOT NULL
+            ELSE false
+          END
+      )
+        THEN 1
+      ELSE 0
+    END AS own
   FROM executions
   WHERE definition_id=?1
     AND quorate_list='DONE'
@@ -6568,7 +6596,35 @@ FROM (
 UNION ALL
 SELECT *
 FROM (
-  SELECT id AS id,version AS version,commit_token AS token,quorate_moved AS moved
+  SELECT id AS id,version AS version,commit_token AS token,quorate_moved AS moved,
+    CASE
+      WHEN (
+        CASE
+          WHEN instr(CAST(executions.data AS TEXT),'"created_at"')>0
+            THEN CASE
+              WHEN json_valid(CAST(executions.data AS TEXT)) THEN json_extract(CAST(executions.data AS TEXT),'$."created_at"')
+            END IS NOT NULL
+          ELSE false
+        END
+          OR CASE
+            WHEN instr(CAST(executions.data AS TEXT),'"finished_at"')>0
+              THEN CASE
+                WHEN json_valid(CAST(executions.data AS TEXT)) THEN json_extract(CAST(executions.data AS TEXT),'$."finished_at"')
+              END IS NOT NULL
+            ELSE false
+          END
+          OR CASE
+            WHEN instr(CAST(executions.data AS TEXT),'"quorate_reusable"')>0
+              THEN CASE
+                WHEN json_valid(CAST(executions.data AS TEXT))
+                  THEN json_extract(CAST(executions.data AS TEXT),'$."history"."quorate_reusable"')
+              END IS NOT NULL
+            ELSE false
+          END
+      )
+        THEN 1
+      ELSE 0
+    END AS own
   FROM executions
   WHERE definition_id=?1
     AND quorate_list='DONE+'
@@ -6581,7 +6637,35 @@ FROM (
 UNION ALL
 SELECT *
 FROM (
-  SELECT id AS id,version AS version,commit_token AS token,quorate_moved AS moved
+  SELECT id AS id,version AS version,commit_token AS token,quorate_moved AS moved,
+    CASE
+      WHEN (
+        CASE
+          WHEN instr(CAST(executions.data AS TEXT),'"created_at"')>0
+            THEN CASE
+              WHEN json_valid(CAST(executions.data AS TEXT)) THEN json_extract(CAST(executions.data AS TEXT),'$."created_at"')
+            END IS NOT NULL
+          ELSE false
+        END
+          OR CASE
+            WHEN instr(CAST(executions.data AS TEXT),'"finished_at"')>0
+              THEN CASE
+                WHEN json_valid(CAST(executions.data AS TEXT)) THEN json_extract(CAST(executions.data AS TEXT),'$."finished_at"')
+              END IS NOT NULL
+            ELSE false
+          END
+          OR CASE
+            WHEN instr(CAST(executions.data AS TEXT),'"quorate_reusable"')>0
+              THEN CASE
+                WHEN json_valid(CAST(executions.data AS TEXT))
+                  THEN json_extract(CAST(executions.data AS TEXT),'$."history"."quorate_reusable"')
+              END IS NOT NULL
+            ELSE false
+          END
+      )
+        THEN 1
+      ELSE 0
+    END AS own
   FROM executions
   WHERE definition_id=?1
     AND quorate_list='CANCELLED'
@@ -6594,7 +6678,35 @@ FROM (
 UNION ALL
 SELECT *
 FROM (
-  SELECT id AS id,version AS version,commit_token AS token,quorate_moved AS moved
+  SELECT id AS id,version AS version,commit_token AS token,quorate_moved AS moved,
+    CASE
+      WHEN (
+        CASE
+          WHEN instr(CAST(executions.data AS TEXT),'"created_at"')>0
+            THEN CASE
+              WHEN json_valid(CAST(executions.data AS TEXT)) THEN json_extract(CAST(executions.data AS TEXT),'$."created_at"')
+            END IS NOT NULL
+          ELSE false
+        END
+          OR CASE
+            WHEN instr(CAST(executions.data AS TEXT),'"finished_at"')>0
+              THEN CASE
+                WHEN json_valid(CAST(executions.data AS TEXT)) THEN json_extract(CAST(executions.data AS TEXT),'$."finished_at"')
+              END IS NOT NULL
+            ELSE false
+          END
+          OR CASE
+            WHEN instr(CAST(executions.data AS TEXT),'"quorate_reusable"')>0
+              THEN CASE
+                WHEN json_valid(CAST(executions.data AS TEXT))
+                  THEN json_extract(CAST(executions.data AS TEXT),'$."history"."quorate_reusable"')
+              END IS NOT NULL
+            ELSE false
+          END
+      )
+        THEN 1
+      ELSE 0
+    END AS own
   FROM executions
   WHERE definition_id=?1
     AND quorate_list='CANCELLED+'
@@ -6610,7 +6722,35 @@ LIMIT ?5;
 -- expired executions
 SELECT *
 FROM (
-  SELECT id AS id,version AS version,commit_token AS token,quorate_moved AS moved
+  SELECT id AS id,version AS version,commit_token AS token,quorate_moved AS moved,
+    CASE
+      WHEN (
+        CASE
+          WHEN instr(CAST(executions.data AS TEXT),'"created_at"')>0
+            THEN CASE
+              WHEN json_valid(CAST(executions.data AS TEXT)) THEN json_extract(CAST(executions.data AS TEXT),'$."created_at"')
+            END IS NOT NULL
+          ELSE false
+        END
+          OR CASE
+            WHEN instr(CAST(executions.data AS TEXT),'"finished_at"')>0
+              THEN CASE
+                WHEN json_valid(CAST(executions.data AS TEXT)) THEN json_extract(CAST(executions.data AS TEXT),'$."finished_at"')
+              END IS NOT NULL
+            ELSE false
+          END
+          OR CASE
+            WHEN instr(CAST(executions.data AS TEXT),'"quorate_reusable"')>0
+              THEN CASE
+                WHEN json_valid(CAST(executions.data AS TEXT))
+                  THEN json_extract(CAST(executions.data AS TEXT),'$."history"."quorate_reusable"')
+              END IS NOT NULL
+            ELSE false
+          END
+      )
+        THEN 1
+      ELSE 0
+    END AS own
   FROM executions
   WHERE definition_id=?1
     AND quorate_list='FAILED'
@@ -6623,10 +6763,233 @@ FROM (
 UNION ALL
 SELECT *
 FROM (
-  SELECT id AS id,version AS version,commit_token AS token,quorate_moved AS moved
+  SELECT id AS id,version AS version,commit_token AS token,quorate_moved AS moved,
+    CASE
+      WHEN (
+        CASE
+          WHEN instr(CAST(executions.data AS TEXT),'"created_at"')>0
+            THEN CASE
+              WHEN json_valid(CAST(executions.data AS TEXT)) THEN json_extract(CAST(executions.data AS TEXT),'$."created_at"')
+            END IS NOT NULL
+          ELSE false
+        END
+          OR CASE
+            WHEN instr(CAST(executions.data AS TEXT),'"finished_at"')>0
+              THEN CASE
+                WHEN json_valid(CAST(executions.data AS TEXT)) THEN json_extract(CAST(executions.data AS TEXT),'$."finished_at"')
+              END IS NOT NULL
+            ELSE false
+          END
+          OR CASE
+            WHEN instr(CAST(executions.data AS TEXT),'"quorate_reusable"')>0
+              THEN CASE
+                WHEN json_valid(CAST(executions.data AS TEXT))
+                  THEN json_extract(CAST(executions.data AS TEXT),'$."history"."quorate_reusable"')
+              END IS NOT NULL
+            ELSE false
+          END
+      )
+        THEN 1
+      ELSE 0
+    END AS own
   FROM executions
   WHERE definition_id=?1
     AND quorate_list='FAILED+'
+    AND (quorate_moved,id)>(?2,substr(?3,2))
+    AND quorate_moved<?4
+    AND quorate_moved<?6
+  ORDER BY quorate_moved,id
+  LIMIT ?5
+) q
+ORDER BY moved,id
+LIMIT ?5;
+
+-- expired executions
+SELECT *
+FROM (
+  SELECT id AS id,version AS version,commit_token AS token,quorate_moved AS moved,
+    CASE
+      WHEN (
+        CASE
+          WHEN instr(CAST(executions.data AS TEXT),'"quorate_reusable"')>0
+            THEN CASE
+              WHEN json_valid(CAST(executions.data AS TEXT))
+                THEN json_extract(CAST(executions.data AS TEXT),'$."history"."quorate_reusable"')
+            END IS NOT NULL
+          ELSE false
+        END
+          OR CASE
+            WHEN instr(CAST(executions.data AS TEXT),'"quorate_workflow"')>0
+              THEN CASE
+                WHEN json_valid(CAST(executions.data AS TEXT))
+                  THEN json_extract(CAST(executions.data AS TEXT),'$."history"."quorate_workflow"')
+              END IS NOT NULL
+            ELSE false
+          END
+          OR CASE
+            WHEN instr(CAST(executions.data AS TEXT),'"created_at"')>0
+              THEN CASE
+                WHEN json_valid(CAST(executions.data AS TEXT)) THEN json_extract(CAST(executions.data AS TEXT),'$."created_at"')
+              END IS NOT NULL
+            ELSE false
+          END
+            AND coalesce(
+              CASE
+                WHEN json_valid(CAST(executions.data AS TEXT)) THEN json_extract(CAST(executions.data AS TEXT),'$."context"')
+              END='{}',
+                false
+            )
+      )
+        THEN 1
+      ELSE 0
+    END AS own
+  FROM executions
+  WHERE definition_id=?1
+    AND quorate_list='DONE'
+    AND (quorate_moved,id)>(?2,substr(?3,2))
+    AND quorate_moved<?4
+    AND quorate_moved<?6
+  ORDER BY quorate_moved,id
+  LIMIT ?5
+) q
+UNION ALL
+SELECT *
+FROM (
+  SELECT id AS id,version AS version,commit_token AS token,quorate_moved AS moved,
+    CASE
+      WHEN (
+        CASE
+          WHEN instr(CAST(executions.data AS TEXT),'"quorate_reusable"')>0
+            THEN CASE
+              WHEN json_valid(CAST(executions.data AS TEXT))
+                THEN json_extract(CAST(executions.data AS TEXT),'$."history"."quorate_reusable"')
+            END IS NOT NULL
+          ELSE false
+        END
+          OR CASE
+            WHEN instr(CAST(executions.data AS TEXT),'"quorate_workflow"')>0
+              THEN CASE
+                WHEN json_valid(CAST(executions.data AS TEXT))
+                  THEN json_extract(CAST(executions.data AS TEXT),'$."history"."quorate_workflow"')
+              END IS NOT NULL
+            ELSE false
+          END
+          OR CASE
+            WHEN instr(CAST(executions.data AS TEXT),'"created_at"')>0
+              THEN CASE
+                WHEN json_valid(CAST(executions.data AS TEXT)) THEN json_extract(CAST(executions.data AS TEXT),'$."created_at"')
+              END IS NOT NULL
+            ELSE false
+          END
+            AND coalesce(
+              CASE
+                WHEN json_valid(CAST(executions.data AS TEXT)) THEN json_extract(CAST(executions.data AS TEXT),'$."context"')
+              END='{}',
+                false
+            )
+      )
+        THEN 1
+      ELSE 0
+    END AS own
+  FROM executions
+  WHERE definition_id=?1
+    AND quorate_list='DONE+'
+    AND (quorate_moved,id)>(?2,substr(?3,2))
+    AND quorate_moved<?4
+    AND quorate_moved<?6
+  ORDER BY quorate_moved,id
+  LIMIT ?5
+) q
+UNION ALL
+SELECT *
+FROM (
+  SELECT id AS id,version AS version,commit_token AS token,quorate_moved AS moved,
+    CASE
+      WHEN (
+        CASE
+          WHEN instr(CAST(executions.data AS TEXT),'"quorate_reusable"')>0
+            THEN CASE
+              WHEN json_valid(CAST(executions.data AS TEXT))
+                THEN json_extract(CAST(executions.data AS TEXT),'$."history"."quorate_reusable"')
+            END IS NOT NULL
+          ELSE false
+        END
+          OR CASE
+            WHEN instr(CAST(executions.data AS TEXT),'"quorate_workflow"')>0
+              THEN CASE
+                WHEN json_valid(CAST(executions.data AS TEXT))
+                  THEN json_extract(CAST(executions.data AS TEXT),'$."history"."quorate_workflow"')
+              END IS NOT NULL
+            ELSE false
+          END
+          OR CASE
+            WHEN instr(CAST(executions.data AS TEXT),'"created_at"')>0
+              THEN CASE
+                WHEN json_valid(CAST(executions.data AS TEXT)) THEN json_extract(CAST(executions.data AS TEXT),'$."created_at"')
+              END IS NOT NULL
+            ELSE false
+          END
+            AND coalesce(
+              CASE
+                WHEN json_valid(CAST(executions.data AS TEXT)) THEN json_extract(CAST(executions.data AS TEXT),'$."context"')
+              END='{}',
+                false
+            )
+      )
+        THEN 1
+      ELSE 0
+    END AS own
+  FROM executions
+  WHERE definition_id=?1
+    AND quorate_list='CANCELLED'
+    AND (quorate_moved,id)>(?2,substr(?3,2))
+    AND quorate_moved<?4
+    AND quorate_moved<?6
+  ORDER BY quorate_moved,id
+  LIMIT ?5
+) q
+UNION ALL
+SELECT *
+FROM (
+  SELECT id AS id,version AS version,commit_token AS token,quorate_moved AS moved,
+    CASE
+      WHEN (
+        CASE
+          WHEN instr(CAST(executions.data AS TEXT),'"quorate_reusable"')>0
+            THEN CASE
+              WHEN json_valid(CAST(executions.data AS TEXT))
+                THEN json_extract(CAST(executions.data AS TEXT),'$."history"."quorate_reusable"')
+            END IS NOT NULL
+          ELSE false
+        END
+          OR CASE
+            WHEN instr(CAST(executions.data AS TEXT),'"quorate_workflow"')>0
+              THEN CASE
+                WHEN json_valid(CAST(executions.data AS TEXT))
+                  THEN json_extract(CAST(executions.data AS TEXT),'$."history"."quorate_workflow"')
+              END IS NOT NULL
+            ELSE false
+          END
+          OR CASE
+            WHEN instr(CAST(executions.data AS TEXT),'"created_at"')>0
+              THEN CASE
+                WHEN json_valid(CAST(executions.data AS TEXT)) THEN json_extract(CAST(executions.data AS TEXT),'$."created_at"')
+              END IS NOT NULL
+            ELSE false
+          END
+            AND coalesce(
+              CASE
+                WHEN json_valid(CAST(executions.data AS TEXT)) THEN json_extract(CAST(executions.data AS TEXT),'$."context"')
+              END='{}',
+                false
+            )
+      )
+        THEN 1
+      ELSE 0
+    END AS own
+  FROM executions
+  WHERE definition_id=?1
+    AND quorate_list='CANCELLED+'
     AND (quorate_moved,id)>(?2,substr(?3,2))
     AND quorate_moved<?4
     AND quorate_moved<?6

@@ -1,0 +1,19 @@
+package record
+
+import "github.com/quorate/quorate/store"
+
+// An application may store records under the name of a fleet's definition, from any process and any release. Those
+// records have no mark. So the fleet recognises its own executions by what every release writes into them.
+
+// MayBeJobOrRun reports whether a stored execution can be that of a job or a workflow. A job is reusable once it has a
+// result, and a run has a header once it has a state. Before that, they have only what [New] gives them.
+func MayBeJobOrRun(x *store.Execution) bool {
+	isStateless := !x.CreatedAt.IsZero() && x.Context.Len() == 0
+	return isStateless || IsReusable(x) || IsRun(x)
+}
+
+// MayBeOfHandlers reports whether a finished execution can be one that handlers have had. They also take executions that
+// others have created, so it is enough that [End] may have finished it.
+func MayBeOfHandlers(x *store.Execution) bool {
+	return !x.CreatedAt.IsZero() || !x.FinishedAt.IsZero() || IsReusable(x)
+}

@@ -16,30 +16,8 @@ type valueCodec struct {
 	json *statejson.Codec
 }
 
-func newValueCodec(c *core, definition string, t reflect.Type) valueCodec {
-	json := statejson.New(t)
-	json.OnLoss = func(field string) {
-		c.warnOnce(typeWarning{"a record's type drops stored digits or elements; widen it", definition, "field", field})
-	}
-	json.OnDrop = func(of reflect.Type) {
-		const message = "a type's own JSON methods drop a stored field of a record; let them keep the fields that they do not know"
-		c.warnOnce(typeWarning{message, definition, "type", of.String()})
-	}
-	return valueCodec{of: t, json: json}
-}
-
-// typeWarning reports a field or a type that holds less than is stored. It does not depend on the data, so a program
-// has only a few different ones.
-type typeWarning struct {
-	message, definition string
-	key, value          string // the log attribute that names the field or the type
-}
-
-// warnOnce logs a warning unless this store has logged it before.
-func (c *core) warnOnce(w typeWarning) {
-	if _, wasLogged := c.typeWarnings.LoadOrStore(w, true); !wasLogged {
-		c.commits.failures.log.Warn(w.message, "definition", w.definition, w.key, w.value)
-	}
+func newValueCodec(t reflect.Type) valueCodec {
+	return valueCodec{of: t, json: statejson.New(t)}
 }
 
 // decode sets value, which must be zero, to the Context of e. op names the operation in the error for a panic.

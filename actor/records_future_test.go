@@ -2,7 +2,6 @@ package actor
 
 import (
 	"context"
-	"encoding/json"
 	"errors"
 	"log/slog"
 	"runtime"
@@ -219,38 +218,5 @@ func TestUnseenFailuresOfTypedCallsAreLogged(t *testing.T) {
 		if text := log.String(); isSeen && text != "" || !isSeen && !strings.Contains(text, "count=3") {
 			t.Errorf("seen: %v; the log has %q", isSeen, text)
 		}
-	}
-}
-
-// money has JSON methods that know only its amount.
-type money struct{ Amount int }
-
-func (m money) MarshalJSON() ([]byte, error) { return json.Marshal(struct{ Amount int }(m)) }
-
-func (m *money) UnmarshalJSON(text []byte) error {
-	return json.Unmarshal(text, (*struct{ Amount int })(m))
-}
-
-func TestATypeThatHoldsLessThanIsStoredIsLoggedOnce(t *testing.T) {
-	type offer struct {
-		Price money
-		Rate  float32
-	}
-	var log testkit.Buffer
-	s := newSQLite(t, WithLogger(slog.New(slog.NewTextHandler(&log, nil))))
-	for _, id := range ids("offer", 3) {
-		e := execution(id)
-		var err error
-		if e.Context, err = store.ParseObject(`{"Price":{"Amount":1,"Currency":"EUR"},"Rate":0.123456789012}`); err != nil {
-			t.Fatal(err)
-		}
-		await(t, s.Save(t.Context(), e))
-		await(t, RecordsOf[offer](s, e.DefinitionID).Update(t.Context(), id, func(o *offer, _ *store.Commit) error {
-			o.Price.Amount++
-			return nil
-		}))
-	}
-	if text := log.String(); strings.Count(text, "type=actor.money") != 1 || strings.Count(text, "field=Rate") != 1 {
-		t.Errorf("the log has %q", text)
 	}
 }

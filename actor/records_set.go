@@ -25,7 +25,7 @@ type recordRef struct {
 }
 
 func newRecordSet(s *Store, definition string, t reflect.Type) recordSet {
-	return recordSet{s: s, definition: definition, codec: newValueCodec(s.core, definition, t)}
+	return recordSet{s: s, definition: definition, codec: newValueCodec(t)}
 }
 
 func (rs *recordSet) load(ctx context.Context, id string) *Future[*store.Execution] {

@@ -88,9 +88,9 @@ import (
 // [Step.Key] as an idempotency key. The event's error shows the [Definition.RetireFields] call that would unblock
 // it.
 //
-// A value whose type has its own JSON methods is replaced as a whole when it changes, even if that type is S
-// itself. If such a type encodes an object and drops a stored field, a warning names the type. A
-// [store.Object] or json.RawMessage preserves all fields.
+// If a type has its own JSON methods, a stored field is unknown if the methods neither read nor write it. A field that
+// they read and do not write again, such as an old name, is dropped. So are the entries and elements that they filter
+// out. The fleet cannot see fields inside a string, so a type that encrypts a struct must keep unknown fields itself.
 //
 // An event that is waiting for another version of the program uses no attempts, and blocks the later events of its
 // execution. Any process with a suitable state type can handle it. Tag new fields with omitzero, so that they are
@@ -101,13 +101,10 @@ import (
 // If a stored state cannot be decoded into S, for example 1.5 into an int, the event waits for a program that
 // can decode it. JSON null decodes as the zero value.
 //
-// A float32 field may round the stored number, and a Go array that is too short drops the extra stored elements.
-// The handler sees the rounded or shortened value, and a warning names the field. The database keeps the full value
-// until a handler changes it.
-//
-// If a handler changes one element of a list, the whole element is stored as the handler saw it, including any
-// rounded numbers and shortened arrays. If a handler changes a shortened array that is not inside a list, the change
-// is not stored: the event waits for a version of the program whose array is long enough.
+// A float field may round the stored number, and a Go array that is too short drops the extra stored elements. The
+// handler sees the rounded or shortened value, and the database keeps the full one. A change of that value, or of a
+// list that holds it other than by appending, is not stored. The event waits until you widen the type or add a
+// migration.
 type Definition[S any] struct {
 	f     *Fleet
 	d     *definition
@@ -218,25 +215,14 @@ const AnyKind = "*"
 //
 // Stored fields that S does not declare are preserved, so an old version of your program does not erase what
 // a newer one wrote. If they cannot be preserved unambiguously, or the state cannot be decoded into S, the
-// event waits for a version that can handle it (see [Definition]). Types with their own JSON methods must
-// preserve unknown fields themselves. To remove a field permanently, use [Definition.RetireFields].
+// event waits for a version that can handle it (see [Definition]). To remove a field permanently, use
+// [Definition.RetireFields].
 //
 // Define panics if the name is empty or already defined, an option is invalid, or [Fleet.Run] is running.
 func Define[S any](f *Fleet, name string, opts ...Option) *Definition[S] {
 	o, err := f.options.with(ofDefinition, opts)
 	must("define "+name, err)
-	codec, news := statejson.New(reflect.TypeFor[S]()), new(process.News)
-	codec.OnLoss = func(field string) {
-		if news.IsNews(field) {
-			f.options.log.Warn("fleet: a state's type drops stored digits or elements; widen it, or add a migration", "definition", name, "field", field)
-		}
-	}
-	codec.OnDrop = func(of reflect.Type) {
-		if news.IsNews("type " + of.String()) {
-			f.options.log.Warn("fleet: a type's own JSON methods drop a stored field; unless that is meant, let them keep fields that they do not know", "definition", name, "type", of.String())
-		}
-	}
-	return &Definition[S]{f, f.define(f.newDefinition(name, o)), codec}
+	return &Definition[S]{f, f.define(f.newDefinition(name, o)), statejson.New(reflect.TypeFor[S]())}
 }
 
 // defining takes the lock for a change of a definition. It panics if Run would not see that.

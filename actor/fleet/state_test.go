@@ -5,7 +5,6 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"log/slog"
 	"math/big"
 	"strings"
 	"testing"
@@ -146,23 +145,31 @@ func TestEventWaitsForAProgramThatKnowsTheState(t *testing.T) {
 	}
 }
 
-func TestTypeThatHoldsLessThanIsStoredIsReported(t *testing.T) {
+// gift has a JSON method that knows only its own fields.
+type gift struct{ Text string }
+
+func (g *gift) UnmarshalJSON(text []byte) error {
+	return json.Unmarshal(text, (*struct{ Text string })(g))
+}
+
+func TestTypeThatHoldsLessThanIsStoredWaits(t *testing.T) {
 	testkit.Slow(t)
 	type item struct {
 		Qty   int
 		ID    float64
 		Price float32
 		Sizes [1]int
+		Gift  gift
 	}
 	for stored, field := range map[string]string{
 		`{"ID":9007199254740993}`:                            "Items.ID",
 		`{"Price":0.123456789}`:                              "Items.Price",
+		`{"Gift":{"Text":"a","Paper":"red"}}`:                "Items.Gift.Paper",
 		`{"Sizes":[1,2]}`:                                    "Items.Sizes",
 		`{"ID":0.10000000000000001,"Price":1.10,"Sizes":[]}`: "",
 	} {
 		onSQLite(t, func(t *testing.T, eng engine.Engine) {
-			var log testkit.Buffer
-			f := harness.Open(t, eng, fleet.WithLogger(slog.New(slog.NewTextHandler(&log, nil))))
+			f := harness.Open(t, eng)
 			cartProgram(func(i *item) { i.Qty++ })(f)
 			run(t, f)
 			x := store.NewExecution("order")
@@ -172,8 +179,9 @@ func TestTypeThatHoldsLessThanIsStoredIsReported(t *testing.T) {
 			must(t, err)
 			send(t, f, "a", "go", nil)
 			time.Sleep(5 * time.Second)
-			if strings.Contains(log.String(), "definition=order field="+field) != (field != "") || len(inbox(t, f)) > 0 {
-				t.Errorf("%s: waiting are %v, and the log has %s", stored, inbox(t, f), log.String())
+			waiting := inbox(t, f)
+			if waits := len(waiting) == 1 && strings.Contains(waiting[0].Error, "field "+field); waits != (field != "") {
+				t.Errorf("%s: waiting are %v", stored, waiting)
 			}
 		})
 	}

@@ -24,13 +24,6 @@ import (
 // Codec handles the states of one Go type. All texts are valid compact JSON, and all states are
 // pointers to that type. Apart from Retire its methods are safe for concurrent use.
 type Codec struct {
-	// OnLoss, if set, hears from Encode of each field that was decoded with fewer digits or elements than are stored.
-	// That is no error, since the type may have been narrowed on purpose.
-	OnLoss func(field string)
-	// OnDrop, if set, hears from Encode of each type with JSON methods of its own that does not write a stored field again.
-	// That is no error either, since its methods may have read the field as an old form of another.
-	OnDrop func(of reflect.Type)
-
 	root    *jsontype.Type
 	retired map[member]bool
 }
@@ -131,9 +124,6 @@ func (c *Codec) merge(stored, next string) (string, error) {
 	if err := checkSpellings(stored, root); err != nil {
 		return "", err
 	}
-	if c.OnLoss != nil {
-		findLosses(stored, root, c.OnLoss)
-	}
 	m := merger{written: make(map[*jsontype.Type]map[string]bool)}
 	merged, err := m.merge(stored, base, next, root)
 	if err != nil {
@@ -144,11 +134,6 @@ func (c *Codec) merge(stored, next string) (string, error) {
 	}
 	if c.root.Contains(jsontype.Bypassed) && !c.decodeAlike(merged, next) {
 		return "", errMixedForms
-	}
-	for _, t := range m.dropping {
-		if c.OnDrop != nil {
-			c.OnDrop(t)
-		}
 	}
 	return merged, nil
 }
@@ -190,17 +175,19 @@ func (c *Codec) Retire(path string) error {
 	t, name := c.root, path
 descend:
 	for {
-		for seen := map[*jsontype.Type]bool{}; t.Item != nil && !t.Is(custom) && !seen[t]; t = t.Item {
+		for seen := map[*jsontype.Type]bool{}; t.Item != nil && !t.Deref().Is(custom) && !seen[t]; t = t.Item {
 			seen[t] = true
 		}
-		if !isStruct(t) || name == "" {
-			return fmt.Errorf("%q does not name a field of a struct without JSON methods", path)
+		t = t.Deref()
+		hasFields := isStruct(t) || t.Is(custom) && (t.Kind() == reflect.Struct || t.Item != nil)
+		if !hasFields || name == "" {
+			return fmt.Errorf("%q does not name a field of a struct", path)
 		}
 		for _, f := range t.Members {
 			if f.Name == name {
 				return fmt.Errorf("%q is still declared by %s", path, t)
 			}
-			if rest, ok := strings.CutPrefix(name, f.Name+"."); ok {
+			if rest, ok := strings.CutPrefix(name, f.Name+"."); ok && !t.Is(custom) {
 				t, name = f.Type, rest
 				continue descend
 			}
@@ -215,6 +202,9 @@ descend:
 
 // prune returns text without the retired fields.
 func (c *Codec) prune(text string, p place) string {
+	if t := p.t.Deref(); t.Is(custom) {
+		return c.withoutRetired(text, t, place{t: t})
+	}
 	return jsontext.Rewrite(text, func(key, part string) (string, bool) {
 		if key != "" && c.retired[member{p.t.Deref(), jsontext.Unquote(key)}] {
 			return "", false

@@ -1,8 +1,8 @@
 package statejson
 
 import (
+	"fmt"
 	"reflect"
-	"slices"
 	"strconv"
 	"strings"
 
@@ -10,24 +10,34 @@ import (
 	"github.com/quorate/quorate/internal/json/strictjson"
 )
 
-// findLosses calls lost for each field whose type holds less than is stored, and which encoding/json decodes all the same.
-func findLosses(stored string, root place, lost func(field string)) {
-	for container, p := range containers(stored, root) {
-		if p.t.Kind() == reflect.Array && len(elementsOf(container)) > p.t.Len() {
-			lost(strings.TrimSuffix(p.prefix, "."))
-		}
-		for key, part := range jsontext.Parts(container) {
-			if inner, known := p.child(key); known && part != "null" && inner.rounds(strings.Trim(part, `"`)) {
-				lost(strings.TrimSuffix(inner.prefix, "."))
-			}
+// narrowPart returns the path of a container, or of one of its parts, whose type holds less than is stored.
+// encoding/json decodes such a value all the same.
+func narrowPart(container string, p place) (path string, found bool) {
+	if p.cuts(container) {
+		return p.path(), true
+	}
+	for key, part := range jsontext.Parts(container) {
+		if inner, known := p.child(key); known && inner.rounds(part) {
+			return inner.path(), true
 		}
 	}
+	return "", false
+}
+
+// cuts reports whether the place is an array that is too short for a list.
+func (p place) cuts(text string) bool {
+	t := p.t.Deref()
+	return t.Kind() == reflect.Array && !t.Is(custom) && text[0] == '[' && len(elementsOf(text)) > t.Len()
 }
 
 // rounds reports whether the place is a float that cannot hold a number.
-func (p place) rounds(literal string) bool {
+func (p place) rounds(text string) bool {
 	t := p.t.Deref()
 	if t.Is(custom) || t.Kind() != reflect.Float32 && t.Kind() != reflect.Float64 {
+		return false
+	}
+	literal := strings.Trim(text, `"`)
+	if _, err := strconv.ParseFloat(literal, 64); err != nil {
 		return false
 	}
 	f, exact := strictjson.ExactFloat(literal)
@@ -35,26 +45,6 @@ func (p place) rounds(literal string) bool {
 	return !exact || err != nil || written != f
 }
 
-// hasMoreFields reports whether an object, or one that is nested in its fields, has data under a name that its
-// re-encoding lacks.
-func hasMoreFields(stored, base string) bool {
-	if stored[0] != '{' || base[0] != '{' {
-		return false
-	}
-	written := make(map[string]string)
-	for key, part := range jsontext.Parts(base) {
-		written[strings.ToLower(jsontext.Unquote(key))] = part
-	}
-	for key, part := range jsontext.Parts(stored) {
-		again, found := written[strings.ToLower(jsontext.Unquote(key))]
-		isExtra := !found && hasData(part)
-		if isExtra || found && hasMoreFields(part, again) {
-			return true
-		}
-	}
-	return false
-}
-
-func hasData(value string) bool {
-	return !slices.Contains([]string{"null", "false", "0", `""`, "[]", "{}"}, value)
+func errNarrow(path string) error {
+	return fmt.Errorf("field %s is stored with more digits or elements than its type holds, and the change would lose them; widen the type", path)
 }

@@ -18,14 +18,13 @@ import (
 type merger struct {
 	removed, changed []holder
 	written          map[*jsontype.Type]map[string]bool // the new and changed containers in next
-	dropping         []reflect.Type                     // see [Codec.OnDrop]
 }
 
-// holder is a stored container with an unknown field somewhere inside.
+// holder is a stored container with a surplus somewhere inside.
 type holder struct {
-	t    *jsontype.Type
-	path string // of the unknown field
-	base string
+	t       *jsontype.Type
+	surplus surplus
+	base    string
 }
 
 func (m *merger) merge(stored, base, next string, p place) (string, error) {
@@ -33,17 +32,18 @@ func (m *merger) merge(stored, base, next string, p place) (string, error) {
 	switch {
 	case next == base:
 		return stored, nil
-	case p.t.Is(custom | jsontype.Interface):
-		if p.t.Is(custom) && hasMoreFields(stored, base) {
-			m.dropping = append(m.dropping, p.t.Type)
-		}
+	case p.t.Is(jsontype.Interface):
 		return next, nil
+	case p.t.Is(custom):
+		return m.mergeCustom(stored, base, next, p)
 	case isReshaped(base, p.t), isReshaped(next, p.t):
 		return next, nil
 	case stored[0] == '{' && next[0] == '{':
 		return m.mergeObject(stored, base, next, p)
 	case stored[0] == '[' && next[0] == '[':
 		return m.mergeList(stored, base, next, p)
+	case next != "null" && p.rounds(stored): // The new number may have been computed from the rounded one.
+		return "", errNarrow(p.path())
 	}
 	m.remove(stored, p)
 	m.add(next, p)
@@ -95,8 +95,8 @@ func (m *merger) mergeMember(stored, base, next []string, p place, isField bool)
 	}
 	// With omitzero, a struct or array is still there when its text is not.
 	wasStoredField := isField && len(stored) == 1
-	if wasStoredField && (isStruct(p.t) || p.t.Kind() == reflect.Array) {
-		if _, found := unknownWithin(stored[0], p); found {
+	if wasStoredField && (p.t.Kind() == reflect.Struct || p.t.Kind() == reflect.Array) {
+		if _, found := surplusWithin(stored[0], p); found {
 			return m.mergeOmitted(stored[0], next, p)
 		}
 	}
@@ -128,7 +128,7 @@ func (m *merger) mergeOmitted(stored string, next []string, p place) ([]string, 
 func (m *merger) mergeList(stored, base, next string, p place) (string, error) {
 	was, understood, now := elementsOf(stored), elementsOf(base), elementsOf(next)
 	if len(was) > len(understood) {
-		return "", fmt.Errorf("field %s has %d elements, more than %s holds", strings.TrimSuffix(p.prefix, "."), len(was), p.t)
+		return "", fmt.Errorf("field %s has %d elements, more than %s holds", p.path(), len(was), p.t)
 	}
 	if len(now) == 0 {
 		m.remove(stored, p)
@@ -141,8 +141,8 @@ func (m *merger) mergeList(stored, base, next string, p place) (string, error) {
 		originals[understood[i]] = append(originals[understood[i]], text)
 	}
 	item := place{p.t.Item, p.prefix}
-	if path, found := unknownWithin(stored, p); found && !isAppend(was, understood, now, item) {
-		return "", &UnknownFieldError{path, "the handler changed the list that holds it"}
+	if s, found := surplusWithin(stored, p); found && !isAppend(was, understood, now, item) {
+		return "", s.refuse("the handler changed the list that holds it")
 	}
 	for i, text := range now {
 		if i < len(was) && text == understood[i] {
@@ -170,7 +170,7 @@ func isAppend(stored, base, next []string, item place) bool {
 	}
 	for i, text := range stored {
 		if added[base[i]] {
-			if _, found := unknownWithin(text, item); found {
+			if _, found := surplusWithin(text, item); found {
 				return false
 			}
 		}
@@ -181,16 +181,16 @@ func isAppend(stored, base, next []string, item place) bool {
 // change notes a value that is changed at its place.
 func (m *merger) change(stored, base, next string, p place) {
 	m.write(next, p.t)
-	if path, found := unknownWithin(stored, p); found {
-		m.changed = append(m.changed, holder{p.t, path, base})
+	if s, found := surplusWithin(stored, p); found {
+		m.changed = append(m.changed, holder{p.t, s, base})
 	}
 }
 
 // remove notes a stored value that is gone from its place.
 func (m *merger) remove(stored string, p place) {
 	for object, p := range containers(stored, p) {
-		if path, found := unknownWithin(object, p); found {
-			m.removed = append(m.removed, holder{t: p.t, path: path})
+		if s, found := surplusWithin(object, p); found {
+			m.removed = append(m.removed, holder{t: p.t, surplus: s})
 		}
 	}
 }
@@ -209,18 +209,19 @@ func (m *merger) write(object string, t *jsontype.Type) {
 	m.written[t][object] = true
 }
 
+const mayHaveMoved = "the handler may have moved the value that holds it"
+
 // checkMoves refuses a step that may have moved a value away from its unknown fields: it is gone
 // and another of its type was written, or it has changed and its old value appears elsewhere.
 func (m *merger) checkMoves() error {
-	const reason = "the handler may have moved the value that holds it"
 	for _, h := range m.removed {
 		if len(m.written[h.t]) > 0 {
-			return &UnknownFieldError{h.path, reason}
+			return h.surplus.refuse(mayHaveMoved)
 		}
 	}
 	for _, h := range m.changed {
 		if m.written[h.t][h.base] {
-			return &UnknownFieldError{h.path, reason}
+			return h.surplus.refuse(mayHaveMoved)
 		}
 	}
 	return nil

@@ -166,3 +166,7 @@ func (c fields) checkSuits(root reflect.Type) error {
 	}
 	return nil
 }
+
+func hasData(value string) bool {
+	return !slices.Contains([]string{"null", "false", "0", `""`, "[]", "{}"}, value)
+}

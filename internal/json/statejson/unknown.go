@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"iter"
 	"reflect"
+	"strings"
 
 	"github.com/quorate/quorate/internal/json/jsontext"
 	"github.com/quorate/quorate/internal/json/jsontype"
@@ -20,8 +21,20 @@ func (e *UnknownFieldError) Error() string {
 	return fmt.Sprintf("field %s is unknown to this program, and %s", e.Path, e.reason)
 }
 
-// custom types have a format of their own. It is taken as a whole: they may write their parts in
-// any order, and understand what they do not write.
+// surplus is stored data that the type does not hold: an unknown field, or digits or elements that do not fit.
+type surplus struct {
+	path     string
+	isNarrow bool
+}
+
+func (s surplus) refuse(reason string) error {
+	if s.isNarrow {
+		return errNarrow(s.path)
+	}
+	return &UnknownFieldError{s.path, reason}
+}
+
+// custom types have a format of their own: see custom.go.
 const custom = jsontype.Marshaler | jsontype.Unmarshaler
 
 func isStruct(t *jsontype.Type) bool {
@@ -49,6 +62,8 @@ type place struct {
 	prefix string // of the paths of its fields
 }
 
+func (p place) path() string { return strings.TrimSuffix(p.prefix, ".") }
+
 // child returns the place of a part that [jsontext.Parts] yields, if the type has one for it.
 func (p place) child(key string) (place, bool) {
 	switch t := p.t.Deref(); {
@@ -64,13 +79,13 @@ func (p place) child(key string) (place, bool) {
 }
 
 // containers yields each object and list in text, including text itself, that decodes into a struct,
-// map, slice or array without JSON methods.
+// map, slice, array or custom type. It does not look inside a custom type.
 func containers(text string, p place) iter.Seq2[string, place] {
 	return func(yield func(string, place) bool) { yieldContainers(text, p, yield) }
 }
 
 func yieldContainers(text string, p place, yield func(string, place) bool) bool {
-	if p.t = p.t.Deref(); p.t.Is(custom|jsontype.Interface) || text[0] != '{' && text[0] != '[' {
+	if p.t = p.t.Deref(); p.t.Is(jsontype.Interface) || !isContainer(text) {
 		return true
 	}
 	if isReshaped(text, p.t) {
@@ -87,26 +102,36 @@ func yieldContainers(text string, p place, yield func(string, place) bool) bool 
 	return true
 }
 
-// unknownWithin returns the path of a field in text, at any depth, that its struct does not declare.
-func unknownWithin(text string, p place) (path string, found bool) {
-	for object, p := range containers(text, p) {
+// surplusWithin returns some of the surplus in text, at any depth.
+func surplusWithin(text string, p place) (_ surplus, found bool) {
+	for container, p := range containers(text, p) {
+		if p.t.Is(custom) {
+			v := examine(container, p)
+			if s, found := v.firstIn(container, v.base, p); found {
+				return s, true
+			}
+			continue
+		}
+		if path, found := narrowPart(container, p); found {
+			return surplus{path, true}, true
+		}
 		if !isStruct(p.t) {
 			continue
 		}
-		for key := range jsontext.Parts(object) {
+		for key := range jsontext.Parts(container) {
 			if name := jsontext.Unquote(key); p.t.Member(name) == nil {
-				return p.prefix + name, true
+				return surplus{path: p.prefix + name}, true
 			}
 		}
 	}
-	return "", false
+	return surplus{}, false
 }
 
 // checkSpellings refuses two names that differ only in case, such as "id" and "ID", where the type
 // declares one: encoding/json has decoded both into it, so the handler saw a wrong value.
 func checkSpellings(stored string, root place) error {
 	for object, p := range containers(stored, root) {
-		if !isStruct(p.t) {
+		if p.t.Kind() != reflect.Struct || p.t.Is(jsontype.Marshaler) || object[0] != '{' {
 			continue
 		}
 		spelled := make(map[*jsontype.Field]string)

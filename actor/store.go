@@ -30,8 +30,7 @@ type core struct {
 	updates   *updater
 	watchers  watchers
 
-	batchesLists bool     // see database
-	typeWarnings sync.Map // has a key for each typeWarning that was logged
+	batchesLists bool // see database
 
 	mailbox     chan *Request
 	mailboxDone chan struct{}

@@ -52,6 +52,11 @@ const (
 	ReadOnly
 	// SharesDecoder is an Unmarshaler only by UnmarshalJSONFrom, which reads with the options of its caller.
 	SharesDecoder
+	// BypassedMarshaler is [Bypassed] and has a v2 method that encodes it. Its v1 form is read, but no longer written.
+	BypassedMarshaler
+	// PointerWriteOnly is [WriteOnly] with the method on its pointer, which encoding/json ignores unless the value is
+	// addressable.
+	PointerWriteOnly
 	// v2PointerMarshaler has a v2 method on its pointer that encodes it.
 	v2PointerMarshaler
 )

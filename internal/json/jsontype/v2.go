@@ -14,6 +14,9 @@ import (
 // encoding/json. A stored text does not say which form it has: 1250 may be cents or euros. So the outermost type of a
 // value decides. If release 0.8 could store it in the v1 form and read it back, it is analysed by the v1 rules, and has
 // the trait Bypassed. Every other type is analysed as encoding/json treats it.
+//
+// A v2 marshal method may encrypt or redact, so it is never left out of a new text. A type that has one is written in the
+// v2 form, and a value is refused if its text would be read as the v1 form.
 
 // These traits keep a type from the direct writer and the direct reader of package strictjson.
 // They decide the form of stored data, so they must not change.
@@ -60,6 +63,14 @@ func (t *Type) mayMissPointerMethod(hasAddress bool, seen map[position]bool) boo
 	return slices.ContainsFunc(t.Members, func(f Field) bool { return f.Type.mayMissPointerMethod(hasAddress, seen) })
 }
 
+// Written returns the analysis by which new values of t are written. t is the analysis by which they are read.
+func (t *Type) Written() *Type {
+	if t.Contains(BypassedMarshaler) {
+		return Standard(t.Type)
+	}
+	return t
+}
+
 var standardCache, v1Cache sync.Map // reflect.Type -> *Type
 
 // Standard returns the analysis of t by all the rules that encoding/json obeys, even if t is stored in its v1 form.
@@ -88,22 +99,31 @@ func Within(outer *Type, t reflect.Type) *Type {
 // v2Traits returns the traits that the v2 methods of a type add to those of its v1 methods.
 func (g graph) v2Traits(t reflect.Type) Traits {
 	old, added := v1Methods.of(t), v2Methods.of(t)
+	var traits Traits
 	if old&Marshaler != 0 {
+		if g.obeysV2 { // Without an address, encoding/json would call the v1 method instead.
+			traits = added & PointerMarshaler
+		}
 		added &^= Marshaler | PointerMarshaler
 	}
 	added &^= old
 	if added == 0 || t == reflect.TypeFor[json.Number]() { // The methods of Number write its v1 form.
-		return 0
+		return traits
 	}
-	var traits Traits
+	if added&Marshaler != 0 && !g.obeysV2 {
+		traits |= BypassedMarshaler
+	}
 	switch all := old | added; {
 	case all&Unmarshaler == 0:
 		// Nothing could read the method's text, so no trait must cause more calls of it.
-		return g.writeOnly()
+		if added&PointerMarshaler != 0 {
+			traits |= PointerWriteOnly
+		}
+		return traits | g.writeOnly()
 	case all&Marshaler == 0:
-		traits = ReadOnly
+		traits |= ReadOnly
 	case added&PointerMarshaler != 0:
-		traits = v2PointerMarshaler
+		traits |= v2PointerMarshaler
 	}
 	if !g.obeysV2 {
 		return traits | Bypassed

@@ -90,7 +90,7 @@ func (c *Codec) Encode(stored string, memo *string, state any) (string, error) {
 // state again. It costs nothing for a type that always does.
 func (c *Codec) check(text string, state any) error {
 	v := reflect.ValueOf(state).Elem()
-	t := strictjson.FormOf(v, c.root)
+	t := c.root.Written()
 	if t.Contains(jsontype.Skips) {
 		if err := jsontype.Walk(v, t, jsontype.Skips|jsontype.Unmarshaler, checkSkipped); err != nil {
 			return err
@@ -114,13 +114,19 @@ func (c *Codec) merge(stored, next string) (string, error) {
 	if err != nil || base == stored {
 		return next, err
 	}
+	root := place{t: c.root.Written()}
+	needsConversion := strictjson.FormOf(stored, c.root) != root.t
 	if jsontype.HasV2 {
 		// Fields that Go 1.26 has stored elsewhere move to where this program writes them, so that no stale copy stays.
 		if standard := jsontype.Standard(c.root.Type); withFieldsMoved(base, standard) == base {
 			stored = withFieldsMoved(stored, standard)
 		}
 	}
-	root := place{t: c.root}
+	if needsConversion {
+		if stored, err = withV2Parts(stored, base, root); err != nil {
+			return "", err
+		}
+	}
 	if err := checkSpellings(stored, root); err != nil {
 		return "", err
 	}
@@ -144,10 +150,7 @@ var errMixedForms = errors.New("the state was stored by other JSON methods or ta
 func (c *Codec) decodeAlike(a, b string) bool {
 	x, y := reflect.New(c.root.Type), reflect.New(c.root.Type)
 	areRead := strictjson.Unmarshal(a, x.Interface()) == nil && strictjson.Unmarshal(b, y.Interface()) == nil
-	areAlikeAs := func(p reflect.Value) bool {
-		return compare(x.Elem(), y.Elem(), strictjson.FormOf(p.Elem(), c.root)) == nil
-	}
-	return areRead && areAlikeAs(x) && areAlikeAs(y)
+	return areRead && compare(x.Elem(), y.Elem(), c.root.Written()) == nil
 }
 
 // withFieldsMoved is [strictjson.MoveFields] for a text whose errors are reported when it is decoded.

@@ -26,7 +26,7 @@ func CheckSkipped(value any) error {
 		return nil
 	}
 	v := reflect.ValueOf(value)
-	t := strictjson.FormOf(v, jsontype.Of(v.Type()))
+	t := jsontype.Of(v.Type()).Written()
 	if !t.Contains(jsontype.Skips | jsontype.Interface) {
 		return nil
 	}

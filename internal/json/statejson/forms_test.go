@@ -186,7 +186,8 @@ func TestValuesOfRelease08AreStillRead(t *testing.T) {
 				continue
 			}
 			found++
-			stored, keepsForm := entry.Text, isSameGo && !entry.IsLucky
+			hasV2Marshaler := strings.HasPrefix(c.name, "v2") || strings.HasPrefix(c.name, "only to") || strings.HasPrefix(c.name, "only append")
+			stored, keepsForm := entry.Text, isSameGo && !entry.IsLucky && !hasV2Marshaler
 			err := readsAs(stored, c.value(0))
 			if err != nil {
 				t.Errorf("%s, %s: %v", name, c.name, err)

@@ -89,52 +89,84 @@ func init() {
 	})
 }
 
-func TestV2MethodsAreObeyedUnlessStoredValuesLackThem(t *testing.T) {
+func TestV2MethodIsCalledOrTheValueIsRefused(t *testing.T) {
 	warnings := recordWarnings(t)
-	type simple struct{ Price cents }
 	type withUnexported struct {
 		Price cents
 		cache int
 	}
-	type withBytes struct {
-		Price cents
-		Data  []byte
-	}
 	for _, c := range []struct {
-		value    any
-		text     string
-		warnings int
+		value any
+		text  string // empty for a refusal
 	}{
-		{&simple{1250}, `{"Price":1250}`, 1},
-		{&withBytes{1250, []byte("a")}, `{"Price":1250,"Data":"YQ=="}`, 1},
-		{&withUnexported{Price: 1250, cache: 0}, `{"Price":12.5}`, 0},
+		{&box[cents]{1250}, ""},
+		{&box[cents]{0}, `{"V":0}`},
+		{&box[map[string]pointerCents]{map[string]pointerCents{"a": 1250}}, ""},
+		{&box[asObject]{asObject{"a"}}, `{"V":{"sealed":"YQ=="}}`},
+		{&asObject{"a"}, `{"sealed":"YQ=="}`},
+		{&withUnexported{Price: 1250, cache: 0}, `{"Price":12.5}`},
 	} {
 		typ := reflect.TypeOf(c.value).Elem()
 		text, err := statejson.New(typ).Encode("{}", new(string), c.value)
-		if text != c.text || err != nil {
-			t.Fatalf("%s: %s, %v; want %s", typ, text, err, c.text)
-		}
-		for _, text := range []string{text, `{"Removed":1,` + text[1:]} {
+		if text != c.text || warnings[typ.String()] > 0 {
+			t.Errorf("%s: %s, %v, %d warnings; want %s", typ, text, err, warnings[typ.String()], c.text)
+		} else if err == nil {
 			if err := readsAs(text, c.value); err != nil {
 				t.Errorf("%s: %v", typ, err)
 			}
 		}
-		if n := warnings[typ.String()]; n != c.warnings {
-			t.Errorf("%s has %d warnings, want %d", typ, n, c.warnings)
-		}
-	}
-	if warnings[reflect.TypeFor[cents]().String()] > 0 {
-		t.Error("a part of a value has got a warning of its own")
 	}
 }
 
-func TestChangeDoesNotMixTheTwoForms(t *testing.T) {
+type (
+	// masked has only a method that writes, on its pointer.
+	masked string
+	// printable has a v1 method on its value, and v2 methods on its pointer.
+	printable struct{ asObject asObject }
+)
+
+func (*masked) MarshalJSONTo(e *jsontext.Encoder) error { return json.MarshalEncode(e, "***") }
+
+func (p printable) MarshalText() ([]byte, error)             { return []byte(p.asObject.Secret), nil }
+func (p *printable) MarshalJSONTo(e *jsontext.Encoder) error { return p.asObject.MarshalJSONTo(e) }
+
+func (p *printable) UnmarshalJSONFrom(d *jsontext.Decoder) error {
+	return p.asObject.UnmarshalJSONFrom(d)
+}
+
+func TestPointerMethodIsNeverLeftOut(t *testing.T) {
 	recordWarnings(t)
-	type pair struct{ A, B asList }
-	next := &pair{A: asList{"a", "b"}, B: asList{"c", "changed"}}
-	text, err := statejson.New(reflect.TypeFor[pair]()).Encode(`{"A":["a","b"],"B":["c","d"]}`, new(string), next)
-	if !errors.Is(err, statejson.ErrMismatch) {
-		t.Errorf("%s, %v", text, err)
+	for _, value := range []any{masked("secret"), []any{masked("secret")}, box[printable]{printable{asObject{"secret"}}}} {
+		for _, marshal := range []func(any) (string, error){strictjson.Marshal, strictjson.MarshalStandard} {
+			if text, _ := marshal(value); strings.Contains(text, "secret") {
+				t.Errorf("%T: %s", value, text)
+			}
+		}
+	}
+}
+
+func TestChangeConvertsWhatWasStoredWithoutItsMethod(t *testing.T) {
+	recordWarnings(t)
+	type state struct {
+		N     int
+		Cards []asObject
+		Price cents
+	}
+	const converted = `{"N":2,"Cards":[{"sealed":"YQ=="}],"Price":12.5,"New":1}`
+	for _, stored := range []string{
+		`{"N":1,"Cards":[{"Secret":"a"}],"Price":1250,"New":1}`,
+		`{"N":2,"Cards":[{"Secret":"a"}],"Price":1250,"New":1}`,
+		`{"N":1,"Cards":[{"sealed":"YQ=="}],"Price":12.5,"New":1}`,
+	} {
+		var s state
+		codec := statejson.New(reflect.TypeFor[state]())
+		if _, err := codec.Decode(stored, "", &s); err != nil {
+			t.Fatal(err)
+		}
+		s.N = 2
+		if text, err := codec.Encode(stored, new(string), &s); text != converted {
+			t.Errorf("%s became %s, %v", stored, text, err)
+		}
 	}
 }
 

@@ -117,4 +117,3 @@ func isContainer(text string) bool { return text != "" && (text[0] == '{' || tex
 
 // hasObject may also be true for a brace in a string, which only causes a refusal.
 func hasObject(text string) bool { return strings.Contains(text, "{") }
-

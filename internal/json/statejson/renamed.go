@@ -89,15 +89,8 @@ func structs(text string, t reflect.Type) iter.Seq2[string, place] {
 	}
 }
 
-// formOfText is [strictjson.FormOf] for the value that text holds.
 func formOfText(text string, t reflect.Type) *jsontype.Type {
-	root := jsontype.Of(t)
-	if !root.Contains(jsontype.Bypassed) {
-		return root
-	}
-	p := reflect.New(t)
-	_ = strictjson.Unmarshal(text, p.Interface()) // The caller gets this error when it decodes the text.
-	return strictjson.FormOf(p.Elem(), root)
+	return strictjson.FormOf(text, jsontype.Of(t))
 }
 
 func isAlwaysWritten(f *jsontype.Field) bool { return !f.OmitEmpty && !f.OmitZero }

@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"github.com/quorate/quorate/internal/json/jsontype"
-	"github.com/quorate/quorate/internal/json/strictjson"
 )
 
 // CheckFilled returns an error if text is an object with data under a key that the struct does not have, while a field
@@ -19,7 +18,7 @@ func CheckFilled(text string, decoded any) error {
 	if v.Kind() != reflect.Struct {
 		return nil
 	}
-	p := place{t: strictjson.FormOf(v, jsontype.Of(v.Type()))}
+	p := place{t: formOfText(text, v.Type())}
 	if !isStruct(p.t) || !lacksRequired(p.t, v) { // which spares most payloads a second reading
 		return nil
 	}

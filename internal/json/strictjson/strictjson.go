@@ -27,7 +27,8 @@ var ErrText = errors.New("holds text that is not valid UTF-8")
 //   - A struct that holds data but has no field to encode, as most errors do, is refused.
 //   - A map with the tag option embed is refused if one of its keys would be read into a field.
 //
-// Some types are written without the methods and tags that Go 1.27 added, and get a warning: see [jsontype.Bypassed].
+// Some types are written without the tags that Go 1.27 added, and get a warning: see [jsontype.Bypassed]. The marshal
+// methods that it added are always called, or the value is refused.
 //
 // Errors name the field.
 func Marshal(v any) (string, error) {
@@ -79,7 +80,7 @@ func MarshalWithin(outer *jsontype.Type, v any) (string, error) {
 		return "null", nil
 	}
 	value := reflect.ValueOf(v)
-	t := jsontype.Within(outer, value.Type())
+	t := jsontype.Within(outer, value.Type()).Written()
 	if mayBeDirect(t) {
 		if text, ok := encodeDirect(value, t); ok {
 			return text, nil
@@ -93,9 +94,6 @@ func MarshalWithin(outer *jsontype.Type, v any) (string, error) {
 	if err != nil {
 		return "", locateEncodeError(value, t, err, maxPath)
 	}
-	if form := FormOf(value, t); form != t {
-		return MarshalWithin(form, v)
-	}
 	if t.Contains(jsontype.Bypassed) { // encoding/json has obeyed the tags that t ignores.
 		if err := jsontype.Walk(value, jsontype.Standard(t.Type), jsontype.Retagged, checkEmbeddedKeys); err != nil {
 			return "", err
@@ -107,8 +105,12 @@ func MarshalWithin(outer *jsontype.Type, v any) (string, error) {
 			return "", err
 		}
 	}
+	const checked = repairable | jsontype.Opaque | jsontype.Retagged | jsontype.PointerWriteOnly
 	wrong := false
-	err = jsontype.Walk(value, t, repairable|jsontype.Opaque|jsontype.Retagged, func(v reflect.Value, t *jsontype.Type) error {
+	err = jsontype.Walk(value, t, checked, func(v reflect.Value, t *jsontype.Type) error {
+		if t.Is(jsontype.PointerWriteOnly) && !v.CanAddr() {
+			return fmt.Errorf("%s would be stored without its MarshalJSONTo or AppendText, which needs a pointer", t)
+		}
 		if t.Is(jsontype.Opaque) && !v.IsZero() {
 			return fmt.Errorf("%s would be stored as {}: JSON leaves out all its fields, such as %s", t, t.Skipped[0].Name)
 		}

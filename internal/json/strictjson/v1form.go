@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"log/slog"
 	"reflect"
-	"slices"
 	"sync"
 	"time"
 
@@ -15,7 +14,7 @@ import (
 )
 
 // This file handles the types that keep their v1 form although encoding/json would give them another:
-// see jsontype/v2.go. They are written as release 0.8 wrote them, so that both releases can share a database.
+// see jsontype/v2.go. Unless they have a v2 marshal method, they are written as release 0.8 wrote them.
 
 // mayBeDirect leaves values to the encoding/json of an unknown release of Go, unless that would change their stored form.
 func mayBeDirect(t *jsontype.Type) bool { return isComparedGo || t.Contains(jsontype.Bypassed) }
@@ -24,7 +23,7 @@ var warned sync.Map // The keys are of type reflect.Type.
 
 // warnOfV2Rules logs once for each type whose v2 methods or tags may not do what its author expects.
 func warnOfV2Rules(t *jsontype.Type) {
-	if !t.Contains(jsontype.Bypassed | jsontype.WriteOnly | jsontype.ReadOnly) {
+	if t = t.Written(); !t.Contains(jsontype.Bypassed | jsontype.WriteOnly | jsontype.ReadOnly) {
 		return
 	}
 	if _, again := warned.LoadOrStore(t.Deref().Type, nil); again {
@@ -34,50 +33,19 @@ func warnOfV2Rules(t *jsontype.Type) {
 		"so its values may not be read back as they were; add that method"
 	if t.Contains(jsontype.Bypassed) {
 		text = "quorate: a type may be stored without the methods and tags that encoding/json obeys since Go 1.27 " +
-			"(MarshalJSONTo, UnmarshalJSONFrom, AppendText, embed), so store.Object and store.List may misread it; " +
+			"(UnmarshalJSONFrom, embed), so store.Object and store.List may misread it; " +
 			"add MarshalJSON and UnmarshalJSON or remove the tag, and convert the values that are already stored"
 	}
 	slog.Warn(text, "type", t.Deref().String())
 }
 
-// FormOf returns the analysis by which v is stored. That is t, unless t keeps its v1 form and v has unexported data that
-// only a v2 method can write. The v1 form never held such a value. v must have no cycle.
-func FormOf(v reflect.Value, t *jsontype.Type) *jsontype.Type {
-	if !t.Contains(jsontype.Bypassed) || !t.Contains(jsontype.Skips) {
-		return t
+// FormOf returns the analysis of the form in which text holds a value of t.
+func FormOf(text string, t *jsontype.Type) *jsontype.Type {
+	if written := t.Written(); written != t && !hasV1Form(text, t) {
+		return written
 	}
-	standard := jsontype.Standard(t.Type)
-	if jsontype.Walk(v, standard, jsontype.SharesDecoder, findUnexportedData) == nil {
-		return t
-	}
-	text, err := MarshalWithin(standard, v.Interface())
-	if isMistakenForV1 := err == nil && decodeDirect(text, reflect.New(t.Type).Elem(), t); isMistakenForV1 {
-		return t
-	}
-	return standard
+	return t
 }
-
-var errUnexportedData = errors.New("has unexported data")
-
-// findUnexportedData stops a walk at a value with a marshal method, if its exported fields may not hold all its data.
-func findUnexportedData(v reflect.Value, t *jsontype.Type) error {
-	if !t.Is(jsontype.Marshaler) || v.IsZero() {
-		return nil
-	}
-	isSet := func(f reflect.StructField) bool {
-		field, err := v.FieldByIndexErr(f.Index)
-		return err == nil && !field.IsZero()
-	}
-	// The parts are judged by their types, because a method can write a value that has a cycle.
-	mayBeInItem := t.Item != nil && hasSkips(t.Item)
-	mayBeInMember := slices.ContainsFunc(t.Members, func(f jsontype.Field) bool { return hasSkips(f.Type) })
-	if mayBeInItem || mayBeInMember || slices.ContainsFunc(t.Skipped, isSet) {
-		return errUnexportedData
-	}
-	return nil
-}
-
-func hasSkips(t *jsontype.Type) bool { return jsontype.V1(t.Type).Contains(jsontype.Skips) }
 
 // hasV1Form reports whether the direct writer can have written text, perhaps for another version of the type.
 // That writer leaves some values to encoding/json, which gives them the v2 form.
@@ -200,12 +168,19 @@ func (d decoder) readV1Elements(text string, v reflect.Value, t *jsontype.Type) 
 	return true
 }
 
-var errMisread = errors.New("would be read back as a different value; give its type MarshalJSON and UnmarshalJSON too")
+var errMisread = errors.New("would not be read back as it is; give its type MarshalJSON and UnmarshalJSON too, " +
+	"and convert the values that were stored without its methods")
 
-// checkForm refuses text, the encoding of v, if it has one form and would silently be read as the other.
+// checkForm refuses text, the encoding of v, if it has one form and would be read as the other.
 func checkForm(text string, v reflect.Value, t *jsontype.Type) error {
+	refusal := func() error {
+		return fmt.Errorf("a value in %s that has MarshalJSONTo, UnmarshalJSONFrom or AppendText %w", t.Deref(), errMisread)
+	}
 	back := reflect.New(t.Type)
 	if UnmarshalWithin(t, text, back.Interface()) != nil {
+		if t.Contains(jsontype.BypassedMarshaler) { // Its v1 form could be read, so a program may rely on that.
+			return refusal()
+		}
 		return nil // The reader gets that error, and some values are only written for other programs.
 	}
 	if again, err := MarshalWithin(t, back.Elem().Interface()); err == nil && again == text {
@@ -213,7 +188,7 @@ func checkForm(text string, v reflect.Value, t *jsontype.Type) error {
 	}
 	// A method may write another text each time, as with a nonce.
 	if !sameFields(v, back.Elem(), t) {
-		return fmt.Errorf("a value in %s that has MarshalJSONTo, UnmarshalJSONFrom or AppendText %w", t.Deref(), errMisread)
+		return refusal()
 	}
 	return nil
 }

@@ -144,7 +144,7 @@ func (s *Store) Backlogs(ctx context.Context) ([]Backlog, error) {
 	queries := make([]ListQuery, 0, len(statuses)*len(out))
 	for _, b := range out {
 		for _, status := range statuses {
-			queries = append(queries, ListQuery{DefinitionID: b.DefinitionID, Status: []Status{status}})
+			queries = append(queries, ListQuery{DefinitionID: b.DefinitionID, Status: []Status{status}, Limit: maxCounted})
 		}
 	}
 	_, counts, err := s.listAndCount(ctx, Linearizable, nil, queries)

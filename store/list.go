@@ -45,7 +45,7 @@ type ListQuery struct {
 	// that is ordered by time and also sets IDPrefix, Labels, ParentID or Error may scan many more
 	// rows than it returns.
 	NewestFirst bool
-	// Limit is the page size. The default is 100.
+	// Limit is the page size, 100 by default. A count stops at Limit, and has none by default.
 	Limit int
 	// Cursor is the [Page.Next] of the previous page. A cursor is valid in any process and on any
 	// engine, but only with the same filters.

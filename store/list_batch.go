@@ -28,7 +28,7 @@ func (s *Store) listAndCount(ctx context.Context, level Consistency, lists, coun
 		})
 	}
 	for i := range counts {
-		l, err := s.newListBuilder(&counts[i], maxCounted)
+		l, err := s.newListBuilder(&counts[i], noLimit)
 		if err != nil {
 			return nil, nil, err
 		}
@@ -60,11 +60,11 @@ func (s *Store) listAndCount(ctx context.Context, level Consistency, lists, coun
 // isSmall reports whether a query is valid, and reads few rows however large the table is. Such a
 // query can share a request without delaying or failing the others.
 func (s *Store) isSmall(q ListQuery, isCount bool) bool {
-	maxLimit := defaultPageSize
+	defaultLimit, maxLimit := defaultPageSize, defaultPageSize
 	if isCount {
-		maxLimit = maxCounted
+		defaultLimit, maxLimit = noLimit, maxCounted
 	}
-	l, err := s.newListBuilder(&q, maxLimit)
+	l, err := s.newListBuilder(&q, defaultLimit)
 	return err == nil && l.limit <= maxLimit && l.isBoundedByLimit()
 }
 

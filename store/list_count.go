@@ -2,14 +2,19 @@ package store
 
 import (
 	"context"
+	"math"
 	"strconv"
 
 	"github.com/quorate/quorate/internal/sql/query"
 	"github.com/quorate/quorate/store/engine"
 )
 
-// maxCounted is where counting stops, unless a query says otherwise.
-const maxCounted = 1000
+const (
+	// maxCounted is where the counts for monitoring stop, and the limit of a count that is cheap.
+	maxCounted = 1000
+	// noLimit is the limit of a count whose query has none.
+	noLimit = math.MaxInt
+)
 
 // Count is the result of a count that may have stopped at a limit.
 type Count struct {
@@ -27,8 +32,8 @@ func (c Count) String() string {
 	return strconv.Itoa(c.N)
 }
 
-// Count counts the executions that q selects. To stay cheap on large tables, it stops at q.Limit,
-// 1,000 by default. Filters and errors are the same as for [Store.List].
+// Count counts the executions that q selects. Its cost grows with their number, so it stops at
+// q.Limit if that is set. Filters and errors are the same as for [Store.List].
 func (s *Store) Count(ctx context.Context, q ListQuery) (Count, error) {
 	_, counts, err := s.listAndCount(ctx, q.Consistency, nil, []ListQuery{q})
 	if err != nil {
@@ -39,6 +44,10 @@ func (s *Store) Count(ctx context.Context, q ListQuery) (Count, error) {
 
 // decodeCount reads the result of a count's statement, which counts to one above the limit.
 func (l *listBuilder) decodeCount(result engine.Result) Count {
-	n := intOf(query.FirstOf(result).At(0))
+	return l.countOf(intOf(query.FirstOf(result).At(0)))
+}
+
+// countOf cuts a number off at the limit.
+func (l *listBuilder) countOf(n int) Count {
 	return Count{N: min(n, l.limit), More: n > l.limit}
 }

@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/quorate/quorate/internal/sql/query"
@@ -19,30 +20,32 @@ type ErrorCount struct {
 	Count
 }
 
-// maxErrorGroups is how many groups [Store.Errors] examines.
+// maxErrorGroups is how many groups [Store.Errors] examines for a query with a limit.
 const maxErrorGroups = 1000
 
 // errorCountsSQL counts the executions of each error group. It skips from one group to the next with a
-// single index lookup. It counts up to maxCounted+1, which shows whether a group has more.
-func errorCountsSQL(d engine.Dialect) string {
+// single index lookup. It counts up to limit+1, which shows whether a group has more.
+func errorCountsSQL(d engine.Dialect, limit int) string {
 	labels := `quorate_labels l` + query.NoSortOn(d) + ` WHERE l.name='` + labelError + `' AND l.value`
 	nextAfter := func(value string) string {
 		return `(SELECT l.value FROM ` + labels + `>` + value + ` ORDER BY l.value LIMIT 1)`
 	}
 	return `WITH RECURSIVE g(error) AS (SELECT ` + nextAfter(`''`) + ` UNION ALL SELECT ` + nextAfter(`g.error`) + ` FROM g WHERE g.error IS NOT NULL)` +
-		` SELECT g.error AS error,(SELECT count(*) FROM (SELECT 1 FROM ` + labels + ` BETWEEN g.error AND g.error ORDER BY l.value LIMIT 1001) c) AS n` +
+		` SELECT g.error AS error,(SELECT count(*) FROM (SELECT 1 FROM ` + labels + ` BETWEEN g.error AND g.error ORDER BY l.value LIMIT ` + strconv.Itoa(limit+1) + `) c) AS n` +
 		` FROM g WHERE g.error IS NOT NULL LIMIT ?`
 }
 
 // Errors reports the most common errors among the executions that q selects. It groups similar
-// messages with [ErrorGroup], and returns the number of executions in each group, largest first. It
-// examines only the first 1,000 groups, in order of their text, and stops counting a group at 1,000
-// executions. It fails in the same ways as [Store.List].
+// messages with [ErrorGroup], and returns the number of executions in each group, largest first. If
+// q.Limit is set, it stops counting a group there, and examines only the first 1,000 groups, in order
+// of their text. It fails in the same ways as [Store.List].
 func (s *Store) Errors(ctx context.Context, q ListQuery) ([]ErrorCount, error) {
-	q.Limit, q.Cursor = maxCounted, ""
+	q.Cursor = ""
 	count := s.countErrorsByGroup
 	if filterHash(&q) != filterHash(&ListQuery{}) { // With filters, reading a few rows is cheaper than a count per group.
-		n, err := s.Count(ctx, q)
+		few := q
+		few.Limit = maxCounted
+		n, err := s.Count(ctx, few)
 		if err != nil {
 			return nil, err
 		}
@@ -50,7 +53,11 @@ func (s *Store) Errors(ctx context.Context, q ListQuery) ([]ErrorCount, error) {
 			count = s.countErrorsByRow
 		}
 	}
-	found, err := count(ctx, q)
+	l, err := s.newListBuilder(&q, noLimit)
+	if err != nil {
+		return nil, err
+	}
+	found, err := count(ctx, l)
 	if err != nil {
 		return nil, err
 	}
@@ -68,33 +75,36 @@ func (s *Store) Errors(ctx context.Context, q ListQuery) ([]ErrorCount, error) {
 
 // countErrorsByRow groups the errors of at most maxCounted executions. Like the filter, it reads their
 // error labels, because the text in a summary may be truncated.
-func (s *Store) countErrorsByRow(ctx context.Context, q ListQuery) (map[string]Count, error) {
-	l, err := s.newListBuilder(&q, maxCounted)
-	if err != nil || l.matchesNothing {
-		return nil, err
+func (s *Store) countErrorsByRow(ctx context.Context, l *listBuilder) (map[string]Count, error) {
+	if l.matchesNothing {
+		return nil, nil
 	}
-	limit := engine.Int(int64(l.limit))
+	limit := engine.Int(maxCounted)
 	l.addWith()
 	l.add(`SELECT (SELECT g.value FROM quorate_labels g WHERE g.execution_id=` + l.inByteOrder("e.id") + ` AND g.name||''='` + labelError + `') AS error`)
 	l.addFrom(limit)
 	l.add(" LIMIT ?", limit)
-	results, err := s.query(ctx, q.Consistency, []engine.Statement{{Name: "errors", SQL: l.sql.String(), Args: l.args}})
+	results, err := s.query(ctx, l.query.Consistency, []engine.Statement{{Name: "errors", SQL: l.sql.String(), Args: l.args}})
 	if err != nil {
 		return nil, fmt.Errorf("errors: %w", err)
 	}
 	groups := make(map[string]Count)
 	for _, row := range query.RowsOf(results...) {
 		if group := row.Text(0); group != "" {
-			groups[group] = Count{N: groups[group].N + 1}
+			groups[group] = l.countOf(groups[group].N + 1)
 		}
 	}
 	return groups, nil
 }
 
-// countErrorsByGroup reads the error groups with their sizes. If q has filters, it then counts each
+// countErrorsByGroup reads the error groups with their sizes. If the query has filters, it then counts each
 // group again with those filters.
-func (s *Store) countErrorsByGroup(ctx context.Context, q ListQuery) (map[string]Count, error) {
-	rows, err := s.scanRows(ctx, nil, "errors", maxErrorGroups, errorCountsSQL(s.traits.Dialect), nil, "error", "n")
+func (s *Store) countErrorsByGroup(ctx context.Context, l *listBuilder) (map[string]Count, error) {
+	q, maxGroups := *l.query, maxErrorGroups
+	if q.Limit == 0 {
+		maxGroups = noLimit
+	}
+	rows, err := s.scanRows(ctx, nil, "errors", maxGroups, errorCountsSQL(l.dialect, l.limit), nil, "error", "n")
 	if err != nil {
 		return nil, err
 	}
@@ -103,7 +113,7 @@ func (s *Store) countErrorsByGroup(ctx context.Context, q ListQuery) (map[string
 	for _, row := range rows {
 		text, n := row.Text(0), row.Int(1)
 		if isUnfiltered {
-			groups[text] = Count{N: min(int(n), maxCounted), More: n > maxCounted}
+			groups[text] = l.countOf(int(n))
 			continue
 		}
 		isFilteredOut := q.Error != "" && ErrorGroup(q.Error) != text && q.Error != text

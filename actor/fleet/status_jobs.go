@@ -36,7 +36,7 @@ func (f *Fleet) countJobs(ctx context.Context, all []Status, announced map[strin
 		jobs = append(jobs, &all[i])
 		names = append(names, name)
 		for _, status := range []store.Status{store.StatusDone, store.StatusCancelled} {
-			ended = append(ended, store.ListQuery{DefinitionID: name, Status: []store.Status{status}})
+			ended = append(ended, store.ListQuery{DefinitionID: name, Status: []store.Status{status}, Limit: 1000})
 		}
 	}
 	open, err := jobrows.CountOpen(ctx, s, names, hidden.Of(s).Searches().ByDefinition)

@@ -139,7 +139,7 @@ func (h *Handler) look(ctx context.Context) (_ *overview, err error) {
 	if err != nil {
 		return nil, err
 	}
-	indexed, err := st.Errors(ctx, store.ListQuery{}) // without filters it is cheap
+	indexed, err := st.Errors(ctx, store.ListQuery{Limit: lookedAt}) // without filters it is cheap
 	if err != nil {
 		return nil, err
 	}

@@ -107,12 +107,15 @@ func (l *listing) page(ctx context.Context, q store.ListQuery) (store.Page, erro
 	return page, nil
 }
 
-// Count counts what List returns, up to the query's limit.
+// countedPage bounds the memory of a count.
+const countedPage = 50_000
+
+// Count counts what List returns, up to the query's limit if it has one.
 func (r Reader) Count(ctx context.Context, q store.ListQuery) (store.Count, error) {
 	if err := check(q); err != nil {
 		return store.Count{}, err
 	}
-	limit, n := min(cmp.Or(q.Limit, 1000), math.MaxInt32-2), 0
+	limit, n := min(cmp.Or(q.Limit, math.MaxInt32), math.MaxInt32-2), 0
 	if q.Cursor == "" {
 		q.NewestFirst = false
 	}
@@ -124,7 +127,7 @@ func (r Reader) Count(ctx context.Context, q store.ListQuery) (store.Count, erro
 		return store.Count{N: limit, More: true}, nil
 	}
 	for {
-		q.Limit = limit + 1 - n
+		q.Limit = min(limit+1-n, countedPage)
 		page, err := r.List(ctx, q)
 		if err != nil {
 			return store.Count{}, err

@@ -12,9 +12,9 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// CountResting counts the executions that have not moved for a day. They may wait for a message that never comes.
+// CountResting counts up to 1,000 executions that have not moved for a day. They may wait for a message that never comes.
 func CountResting(ctx context.Context, f *fleet.Fleet) (store.Count, error) {
-	return f.Count(ctx, store.ListQuery{NotMovedSince: time.Now().Add(-24 * time.Hour)})
+	return f.Count(ctx, store.ListQuery{NotMovedSince: time.Now().Add(-24 * time.Hour), Limit: 1000})
 }
 
 // StateOf returns the state by which a filter finds the runs of a failing step.

@@ -254,7 +254,7 @@ func (q Executions) Count(ctx context.Context, f *fleet.Fleet, limit int) (store
 	return store.Count{N: len(found), More: more}, err
 }
 
-// Errors is [store.Store.Errors] for q.
+// Errors is [store.Store.Errors] for q, with counts that stop at 1,000.
 func (q Executions) Errors(ctx context.Context, f *fleet.Fleet) ([]store.ErrorCount, error) {
 	if q.seeksJobs() {
 		return q.errorsByState(ctx, f)
@@ -262,7 +262,7 @@ func (q Executions) Errors(ctx context.Context, f *fleet.Fleet) ([]store.ErrorCo
 	if q.hasQueued() {
 		return nil, errQueuedByError
 	}
-	q.NewestFirst = false
+	q.Limit, q.NewestFirst = 1000, false
 	counts, err := f.Store().Sync().Errors(ctx, q.ListQuery)
 	if err != nil || !q.Refined() {
 		return counts, err
@@ -273,7 +273,7 @@ func (q Executions) Errors(ctx context.Context, f *fleet.Fleet) ([]store.ErrorCo
 	for i := range counts {
 		group := q
 		group.Error, group.ownError = cmp.Or(q.Error, counts[i].Error), q.Error == ""
-		if counts[i].Count, err = group.Count(ctx, f, 1000); err != nil {
+		if counts[i].Count, err = group.Count(ctx, f, q.Limit); err != nil {
 			return nil, err
 		}
 	}

@@ -204,7 +204,7 @@ func (w *world) playFleet() {
 	for i, action := range []fleet.Action{fleet.ActionTerminate, fleet.ActionSuspend, fleet.ActionDelete} {
 		must(a.DoAll(ctx, action, found[i:i+1]))
 	}
-	must(a.Count(ctx, store.ListQuery{Status: q.Status, DefinitionID: "order"}))
+	must(a.Count(ctx, store.ListQuery{Status: q.Status, DefinitionID: "order", Limit: 1000}))
 
 	w.scene("clean-up")
 	w.changeAsAnotherService("order/9")

@@ -41,9 +41,10 @@ type ListQuery struct {
 	// NewestFirst orders the results by time, newest first.
 	//
 	// Ordering by time is approximate, with or without NewestFirst. An execution's sort time is
-	// updated when its status changes, but at most once every ten minutes by other commits. A query
-	// that is ordered by time and also sets IDPrefix, Labels, ParentID or Error may scan many more
-	// rows than it returns.
+	// updated when its status changes, and while it is unfinished at most once every ten minutes by
+	// other commits. It can then move across a cursor, so to edit what you list, order by id or use
+	// actor.Records.All. A query that is ordered by time and also sets IDPrefix, Labels, ParentID or
+	// Error may scan many more rows than it returns.
 	NewestFirst bool
 	// Limit is the page size, 100 by default. A count stops at Limit, and has none by default.
 	Limit int
@@ -78,7 +79,7 @@ const defaultPageSize = 100
 // listedPage is a page with two internal columns of each item.
 type listedPage struct {
 	Page
-	// SortTimes are the values of quorate_moved, which order a list by time.
+	// SortTimes order a list by time. They are the values of quorate_moved, or negative for edits: see editTimeShift.
 	SortTimes []int64
 	tokens    []string
 }
@@ -91,35 +92,53 @@ func (s *Store) list(ctx context.Context, q ListQuery) (listedPage, error) {
 	return pages[0], nil
 }
 
-// decodePage reads the result of a page's statement, which has one extra row if another page follows.
-func (l *listBuilder) decodePage(result engine.Result) (listedPage, error) {
+// listedRow is a row of a page's statement.
+type listedRow struct {
+	Summary
+	sortTime int64
+	token    string
+}
+
+// decodeRows reads the result of a page's statement.
+func (l *listBuilder) decodeRows(result engine.Result) ([]listedRow, error) {
 	rows, err := checkedRows(result, "id", "definition_id", "version", "list", "summary", "created", "moved", "token")
 	if err != nil {
-		return listedPage{}, err
+		return nil, err
 	}
-	n := min(len(rows), l.limit)
-	page := Page{Items: make([]Summary, n)}
-	tokens := make([]string, n)
-	moved := make([]int64, n)
-	for i, row := range rows[:n] {
-		it := &page.Items[i]
+	listed := make([]listedRow, len(rows))
+	for i, row := range rows {
+		it := &listed[i]
 		it.ID, it.DefinitionID, it.Version = row.Text(0), row.Text(1), row.Int(2)
-		it.Status = Status(strings.TrimSuffix(row.Text(3), childMark))
+		it.Status = statusOfKey(row.Text(3))
 		it.readSummary(row.Text(4))
 		it.CreatedAt = fromMicros(row.Int(5))
-		moved[i], tokens[i] = row.Int(6), row.Text(7)
-		if it.Status.Finished() {
-			it.MovedAt, it.FinishedAt = fromMicros(moved[i]), fromMicros(moved[i])
-		} else {
-			it.MovedAt = fromMicros(lastMoved(moved[i], tokens[i]))
+		moved := row.Int(6)
+		it.sortTime, it.token = moved, row.Text(7)
+		latest := moved + movedStep
+		if it.Status.Finished() && moved != 0 {
+			it.FinishedAt, latest = fromMicros(moved), l.now+movedStep
 		}
+		it.MovedAt = fromMicros(lastMoved(moved, it.token, latest))
+		if l.readsEdits {
+			it.sortTime = row.Int(8) - editTimeShift
+		}
+	}
+	return listed, nil
+}
+
+// pageOf returns the page of some rows, which include an extra one if another page follows.
+func (l *listBuilder) pageOf(rows []listedRow) listedPage {
+	n := min(len(rows), l.limit)
+	page := listedPage{Page: Page{Items: make([]Summary, n)}, SortTimes: make([]int64, n), tokens: make([]string, n)}
+	for i, row := range rows[:n] {
+		page.Items[i], page.SortTimes[i], page.tokens[i] = row.Summary, row.sortTime, row.token
 	}
 	if len(rows) > l.limit {
 		last := page.Items[n-1].ID
 		if l.query.NewestFirst && len(last) > maxCursorID { // makeCursor would round the id up, so the next page would repeat it.
 			last = strings.ToValidUTF8(last[:maxCursorID], "")
 		}
-		page.Next = makeCursor(moved[n-1], last, l.filterHash)
+		page.Next = makeCursor(page.SortTimes[n-1], last, l.filterHash)
 	}
-	return listedPage{Page: page, SortTimes: moved, tokens: tokens}, nil
+	return page
 }

@@ -4,11 +4,12 @@ import (
 	"context"
 	"fmt"
 
+	"github.com/quorate/quorate/internal/sql/query"
 	"github.com/quorate/quorate/store/engine"
 )
 
 // listAndCount reads a page for each of lists and a count for each of counts. It sends one request,
-// at the given consistency level. If one query fails, all fail.
+// at the given consistency level, and further ones for a list of several parts. If one query fails, all fail.
 func (s *Store) listAndCount(ctx context.Context, level Consistency, lists, counts []ListQuery) ([]listedPage, []Count, error) {
 	pages, totals := make([]listedPage, len(lists)), make([]Count, len(counts))
 	var stmts []engine.Statement
@@ -18,28 +19,34 @@ func (s *Store) listAndCount(ctx context.Context, level Consistency, lists, coun
 		if err != nil {
 			return nil, nil, err
 		}
-		if l.matchesNothing {
-			continue
+		parts := l.parts()
+		if len(parts) > 1 {
+			if pages[i], err = s.listParts(ctx, level, l, parts); err != nil {
+				return nil, nil, err
+			}
+		} else if len(parts) == 1 {
+			stmts = append(stmts, parts[0].pageStatement(l.limit))
+			decoders = append(decoders, func(result engine.Result) error {
+				rows, err := parts[0].decodeRows(result)
+				pages[i] = l.pageOf(rows)
+				return err
+			})
 		}
-		stmts = append(stmts, l.pageStatement())
-		decoders = append(decoders, func(result engine.Result) (err error) {
-			pages[i], err = l.decodePage(result)
-			return err
-		})
 	}
 	for i := range counts {
 		l, err := s.newListBuilder(&counts[i], noLimit)
 		if err != nil {
 			return nil, nil, err
 		}
-		if l.matchesNothing {
-			continue
+		sum := 0
+		for _, part := range l.parts() {
+			stmts = append(stmts, part.countStatement())
+			decoders = append(decoders, func(result engine.Result) error {
+				sum += intOf(query.FirstOf(result).At(0))
+				totals[i] = l.countOf(sum)
+				return nil
+			})
 		}
-		stmts = append(stmts, l.countStatement())
-		decoders = append(decoders, func(result engine.Result) error {
-			totals[i] = l.decodeCount(result)
-			return nil
-		})
 	}
 	if len(stmts) == 0 {
 		return pages, totals, nil

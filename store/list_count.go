@@ -4,9 +4,6 @@ import (
 	"context"
 	"math"
 	"strconv"
-
-	"github.com/quorate/quorate/internal/sql/query"
-	"github.com/quorate/quorate/store/engine"
 )
 
 const (
@@ -42,12 +39,7 @@ func (s *Store) Count(ctx context.Context, q ListQuery) (Count, error) {
 	return counts[0], nil
 }
 
-// decodeCount reads the result of a count's statement, which counts to one above the limit.
-func (l *listBuilder) decodeCount(result engine.Result) Count {
-	return l.countOf(intOf(query.FirstOf(result).At(0)))
-}
-
-// countOf cuts a number off at the limit.
+// countOf cuts a number off at the limit. Statements count to one above it.
 func (l *listBuilder) countOf(n int) Count {
 	return Count{N: min(n, l.limit), More: n > l.limit}
 }

@@ -80,11 +80,15 @@ func (s *Store) countErrorsByRow(ctx context.Context, l *listBuilder) (map[strin
 		return nil, nil
 	}
 	limit := engine.Int(maxCounted)
-	l.addWith()
-	l.add(`SELECT (SELECT g.value FROM quorate_labels g WHERE g.execution_id=` + l.inByteOrder("e.id") + ` AND g.name||''='` + labelError + `') AS error`)
-	l.addFrom(limit)
-	l.add(" LIMIT ?", limit)
-	results, err := s.query(ctx, l.query.Consistency, []engine.Statement{{Name: "errors", SQL: l.sql.String(), Args: l.args}})
+	var stmts []engine.Statement
+	for _, part := range l.parts() {
+		part.addWith()
+		part.add(`SELECT (SELECT g.value FROM quorate_labels g WHERE g.execution_id=` + l.inByteOrder("e.id") + ` AND g.name||''='` + labelError + `') AS error`)
+		part.addFrom(limit)
+		part.add(" LIMIT ?", limit)
+		stmts = append(stmts, engine.Statement{Name: "errors", SQL: part.sql.String(), Args: part.args})
+	}
+	results, err := s.query(ctx, l.query.Consistency, stmts)
 	if err != nil {
 		return nil, fmt.Errorf("errors: %w", err)
 	}

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/quorate/quorate/internal/base/clock"
 	"github.com/quorate/quorate/internal/base/ids"
 	"github.com/quorate/quorate/internal/base/names"
 	"github.com/quorate/quorate/internal/sql/query"
@@ -24,6 +25,8 @@ type listBuilder struct {
 	limit          int
 	matchesNothing bool // the filters exclude every status
 	filterHash     uint64
+	readsEdits     bool  // this is the part of the query that reads labelEdited
+	now            int64 // in microseconds
 
 	cursorTime int64
 	cursorID   string
@@ -62,6 +65,7 @@ func (s *Store) newListBuilder(q *ListQuery, defaultLimit int) (*listBuilder, er
 			return nil, &InvalidError{Field: "Status", Reason: "is not one of " + statusNames}
 		}
 	}
+	l.now = clock.Now(s.eng).UnixMicro()
 	filtered := q.Status != nil || q.DefinitionID != "" || q.RootsOnly
 	if filtered || l.isOrderedByTime() {
 		l.listKeys = matchingListKeys(q)
@@ -102,13 +106,17 @@ func (l *listBuilder) add(sql string, args ...engine.Value) {
 	l.args = append(l.args, args...)
 }
 
-// pageStatement selects the page's ids, and then reads their summaries. One extra row shows whether
+// pageStatement selects size ids, and then reads their summaries. One extra row shows whether
 // another page follows.
-func (l *listBuilder) pageStatement() engine.Statement {
-	limit := engine.Int(int64(l.limit) + 1)
+func (l *listBuilder) pageStatement(size int) engine.Statement {
+	limit := engine.Int(int64(size) + 1)
 	l.addWith()
 	l.add(`SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,` +
-		`e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token FROM (SELECT e.id AS id`)
+		`e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token`)
+	if l.readsEdits {
+		l.add("," + l.editTimeOf("e") + " AS edited")
+	}
+	l.add(" FROM (SELECT e.id AS id")
 	l.addFrom(limit)
 	// CROSS JOIN on SQLite and OFFSET 0 on PostgreSQL fix the join order. The planner might otherwise scan
 	// all executions in the order of the result.
@@ -153,6 +161,8 @@ func (l *listBuilder) addWith() {
 // addFrom appends the FROM and WHERE clauses, which yield the matching executions as e.
 func (l *listBuilder) addFrom(limit engine.Value) {
 	switch {
+	case l.readsEdits:
+		l.fromEdits(limit)
 	case len(l.labels) > 0:
 		if l.dialect == engine.PostgreSQL {
 			l.fromLabelsOnPostgres()
@@ -215,20 +225,23 @@ func (l *listBuilder) valuesOf(label Label) []engine.Value {
 // addRangeConditions appends the conditions for the time filters, the id prefix and the cursor.
 func (l *listBuilder) addRangeConditions(table string) {
 	moved := " AND " + table + ".quorate_moved"
-	if t := l.query.FinishedBefore; !t.IsZero() {
-		l.add(moved+">0"+moved+"<?", engine.Int(bounded(t).UnixMicro())) // 0 means that the time is unknown.
-	}
+	l.addFinishedBefore(table)
 	if t := l.query.NotMovedSince; !t.IsZero() {
 		t = bounded(t)
 		// quorate_moved can lag by movedStep. Within that margin, the time in the commit token decides.
 		l.add(moved+">0"+moved+"<? AND ("+table+".quorate_moved<? OR "+table+".commit_token<?)",
 			engine.Int(t.UnixMicro()), engine.Int(t.UnixMicro()-movedStep), engine.Text(ids.OrderedAt(t)[:12]))
 	}
-	if t := l.query.MovedSince; !t.IsZero() {
-		since := max(1, bounded(t).UnixMicro())
+	if !l.query.MovedSince.IsZero() {
+		since := l.movedSince()
+		earliest := max(0, since-movedStep) // See list_edits.go for executions that finished earlier.
+		if len(l.labels) > 0 {
+			earliest = 0
+		}
+		// Early releases wrote random tokens, so one from the future is ignored.
 		token := func(micros int64) engine.Value { return engine.Text(ids.OrderedAt(time.UnixMicro(micros))[:12]) }
 		l.add(moved+">? AND ("+table+".quorate_moved>=? OR "+table+".commit_token BETWEEN ? AND ?)",
-			engine.Int(max(0, since-movedStep)), engine.Int(since), token(since), token(since+movedStep))
+			engine.Int(earliest), engine.Int(since), token(since), token(max(since, l.now)+movedStep))
 	}
 	l.addPrefixConditions(table)
 	id := l.indexedID(table)
@@ -244,6 +257,17 @@ func (l *listBuilder) addRangeConditions(table string) {
 		l.add(")")
 	default:
 		l.addID(" AND "+id+">", l.cursorID)
+	}
+}
+
+// movedSince returns the query's MovedSince in microseconds. It is positive, because 0 stands for an unknown time.
+func (l *listBuilder) movedSince() int64 { return max(1, bounded(l.query.MovedSince).UnixMicro()) }
+
+// addFinishedBefore appends the condition for FinishedBefore, if the query has one.
+func (l *listBuilder) addFinishedBefore(table string) {
+	moved := " AND " + table + ".quorate_moved"
+	if t := l.query.FinishedBefore; !t.IsZero() {
+		l.add(moved+">0"+moved+"<?", engine.Int(bounded(t).UnixMicro())) // 0 means that the time is unknown.
 	}
 }
 
@@ -283,11 +307,15 @@ func (l *listBuilder) indexOrder(table string) string {
 }
 
 func (l *listBuilder) orderBy(table, id string) string {
+	sortTime := table + ".quorate_moved"
+	if l.readsEdits {
+		sortTime = l.editTimeOf(table)
+	}
 	switch {
 	case l.query.NewestFirst:
-		return table + ".quorate_moved DESC," + id + " DESC"
+		return sortTime + " DESC," + id + " DESC"
 	case l.isOrderedByTime():
-		return table + ".quorate_moved," + id
+		return sortTime + "," + id
 	}
 	return id
 }

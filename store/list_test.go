@@ -70,7 +70,7 @@ func TestListStatementBindsEachParameter(t *testing.T) {
 				if counted {
 					l.countStatement()
 				} else {
-					l.pageStatement()
+					l.pageStatement(l.limit)
 				}
 				if got := strings.Count(l.sql.String(), "?"); got != len(l.args) {
 					t.Errorf("%d parameters, %d arguments: %s", got, len(l.args), l.sql.String())

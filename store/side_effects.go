@@ -23,7 +23,8 @@ func (w *Write) addSideEffects(l *Limits, c *Commit, now time.Time) (size int, e
 		return 0, err
 	}
 	n := len(c.Emits) + len(c.Fires) + len(c.Timers) + len(c.Spawns) + len(c.Takes) + len(c.Sends) + len(c.Stops) + len(c.Replies) + len(labels) + len(c.statements)
-	hasRows := n+len(c.Children)+len(hidden.Of(c).journalRows)+len(hidden.Of(c).requiredEvents) > 0 || c.earlierJob != nil
+	labels = withEditLabel(labels, w.encoded.Commit, now.UnixMicro()) // It is exempt from MaxRows.
+	hasRows := n+len(labels)+len(c.Children)+len(hidden.Of(c).journalRows)+len(hidden.Of(c).requiredEvents) > 0 || c.earlierJob != nil
 	notesEvent := c.ProcessedEvent != "" || c.Trace != nil || hidden.Of(c).ahead != nil
 	switch {
 	case n > l.MaxRows:

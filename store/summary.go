@@ -78,10 +78,10 @@ func (b *base) sortTimeAfter(e *Execution, list string, now int64) int64 {
 }
 
 // lastMoved returns the exact time of an execution's last commit, which is the beginning of its token.
-// Early releases wrote random tokens, so an implausible time is ignored.
-func lastMoved(moved int64, token string) int64 {
+// Early releases wrote random tokens, so a time is ignored unless it is between moved and latest.
+func lastMoved(moved int64, token string, latest int64) int64 {
 	if len(token) == 32 {
-		if ms, err := strconv.ParseInt(token[:12], 16, 64); err == nil && ms*1000 > moved && ms*1000-moved < movedStep {
+		if ms, err := strconv.ParseInt(token[:12], 16, 64); err == nil && ms*1000 > moved && ms*1000 < latest {
 			return ms * 1000
 		}
 	}

@@ -364,6 +364,61 @@ var listCases = []storeCase{
 		e.wantPages(store.ListQuery{FinishedBefore: old()}, []string{"x"})
 		e.wantPages(store.ListQuery{FinishedBefore: finished.Add(-time.Second)}, nil)
 	}},
+	{promise: "MovedSince finds an edit of a finished execution, which keeps the time of its end", run: func(e *env) {
+		longest := strings.Repeat("d", 1024)
+		label := store.Label{Name: "customer", Value: "ann"}
+		for i, id := range []string{"c", "a", "b", "reopened", "unedited"} {
+			x := execution(id)
+			x.DefinitionID, x.Error = []string{"d", longest}[i%2], "declined"
+			x.Status = []store.Status{store.StatusDone, store.StatusFailed, store.StatusDone}[i%3]
+			e.ok(e.Commit(e.ctx, &store.Commit{Execution: x, Labels: []store.Label{label}}))
+		}
+		const hour = int64(time.Hour / time.Microsecond)
+		e.foreign("UPDATE executions SET quorate_moved=quorate_moved-?,commit_token='0'||substr(commit_token,1,31)", hour)
+		since := time.Now().Add(-time.Minute)
+		e.wantPages(store.ListQuery{MovedSince: since}, nil)
+		for _, id := range []string{"c", "a", "b", "reopened"} {
+			e.ok(e.Save(e.ctx, e.load(id)))
+			time.Sleep(time.Microsecond) // The edits have distinct times.
+		}
+		reopened := e.load("reopened")
+		reopened.Status = store.StatusRunning
+		e.ok(e.Save(e.ctx, reopened))
+		e.create("running")
+		for _, c := range []struct {
+			q    store.ListQuery
+			want []string
+		}{
+			{store.ListQuery{}, []string{"c", "a", "b", "reopened", "running"}},
+			{store.ListQuery{NewestFirst: true}, []string{"running", "reopened", "b", "a", "c"}},
+			{store.ListQuery{DefinitionID: longest}, []string{"a", "reopened"}},
+			{store.ListQuery{Status: []store.Status{store.StatusDone}}, []string{"c", "b"}},
+			{store.ListQuery{IDPrefix: "b"}, []string{"b"}},
+			{store.ListQuery{FinishedBefore: since}, []string{"c", "a", "b"}},
+			{store.ListQuery{FinishedBefore: since.Add(-time.Hour)}, nil},
+			{store.ListQuery{Labels: []store.Label{label}}, []string{"c", "a", "b", "reopened"}},
+		} {
+			c.q.MovedSince = since
+			for _, c.q.Limit = range []int{1, 2, 3, 100} {
+				e.wantPages(c.q, c.want)
+			}
+			e.wantCount(c.q, len(c.want))
+		}
+		e.wantPages(store.ListQuery{MovedSince: since.Add(-2 * time.Hour)}, []string{"c", "a", "b", "unedited", "reopened", "running"})
+		e.wantPages(store.ListQuery{MovedSince: old()}, nil)
+		e.wantPages(store.ListQuery{FinishedBefore: since}, []string{"c", "a", "b", "unedited"})
+		if n, err := e.st.Count(e.ctx, store.ListQuery{MovedSince: since, Limit: 4}); err != nil || n != (store.Count{N: 4, More: true}) {
+			e.Errorf("counted %s, %v; want more than 4", n, err)
+		}
+		if groups, err := e.st.Errors(e.ctx, store.ListQuery{MovedSince: since}); err != nil || len(groups) != 1 || groups[0].N != 4 {
+			e.Errorf("errors %+v, %v", groups, err)
+		}
+		page, err := e.List(e.ctx, store.ListQuery{IDPrefix: "a"})
+		e.must(err)
+		if got := page.Items[0]; !got.FinishedAt.Before(since) || got.MovedAt.Before(since) {
+			e.Errorf("finished at %s, moved at %s", got.FinishedAt, got.MovedAt)
+		}
+	}},
 	{promise: "a list by time goes through all pages, the oldest first", run: func(e *env) {
 		var want []string
 		for i := range 11 {
@@ -416,7 +471,8 @@ var listCases = []storeCase{
 			}
 		}
 		for search, q := range map[string]store.ListQuery{
-			"(id>? AND id<?)": {IDPrefix: "a"}, "INDEX quorate_executions_moved": {NewestFirst: true}, "AND quorate_moved>?)": {MovedSince: time.Unix(1e9, 0), NewestFirst: true},
+			"(id>? AND id<?)": {IDPrefix: "a"}, "INDEX quorate_executions_moved": {NewestFirst: true}, "AND quorate_moved>?)": {MovedSince: time.Unix(1e9, 0)},
+			"quorate_labels_value (name=? AND value>? AND value<?)": {MovedSince: time.Unix(1e9, 0), NewestFirst: true},
 		} {
 			_, err := e.List(e.ctx, q)
 			e.must(err)

@@ -38,6 +38,18 @@ func (w *world) playStore() {
 
 	w.scene("outbox of one target")
 	must(s.PendingOutbox(ctx, store.OutboxQuery{Target: "plain"}))
+
+	w.scene("edits of finished executions")
+	failed := []store.Status{store.StatusFailed}
+	for _, newestFirst := range []bool{false, true} {
+		q := store.ListQuery{DefinitionID: "other", Status: failed, MovedSince: time.Now().Add(-40 * day), NewestFirst: newestFirst}
+		if q.Cursor = must(s.List(ctx, q)).Next; q.Cursor == "" {
+			w.Error("the edits were not found")
+		}
+		must(s.List(ctx, q))
+	}
+	must(s.Count(ctx, store.ListQuery{DefinitionID: "other", Status: failed, MovedSince: time.Now().Add(-40 * day), Limit: 100}))
+	must(s.List(ctx, store.ListQuery{DefinitionID: "other", Status: failed, MovedSince: time.Now().Add(-day)}))
 }
 
 // playTurns requests a turn on a busy execution, and withdraws the request.

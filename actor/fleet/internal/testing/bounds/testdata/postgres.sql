@@ -5208,6 +5208,49 @@ FROM (
   FROM d
     CROSS JOIN k
     CROSS JOIN LATERAL (
+      SELECT p.id,p.definition_id
+      FROM (
+        SELECT g.value,g.execution_id
+        FROM quorate_labels g CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+        WHERE g.name='.edited:'||d.x AND g.value>=k.y||? AND g.value<k.y||';'
+        ORDER BY g.value,g.execution_id
+      ) g
+        CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id COLLATE "C"=g.execution_id OFFSET 0) p
+      WHERE true AND p.definition_id||''=d.x AND p.quorate_list=k.y AND p.quorate_moved<=?
+      ORDER BY g.value,g.execution_id
+      LIMIT ?
+    ) e
+  LIMIT ?
+) q;
+
+-- count
+WITH d(x) AS (VALUES (?)),k(y) AS (VALUES (?))
+SELECT count(*) AS n
+FROM (
+  SELECT e.id AS id
+  FROM d
+    CROSS JOIN k
+    CROSS JOIN LATERAL (
+      SELECT p.id,p.quorate_moved
+      FROM executions p CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+      WHERE p.quorate_list=k.y
+        AND p.definition_id=d.x
+        AND p.quorate_moved>?
+        AND (p.quorate_moved>=? OR p.commit_token BETWEEN ? AND ?)
+      ORDER BY p.quorate_moved,p.id COLLATE "C"
+      LIMIT ?
+    ) e
+  LIMIT ?
+) q;
+
+-- count
+WITH d(x) AS (VALUES (?)),k(y) AS (VALUES (?))
+SELECT count(*) AS n
+FROM (
+  SELECT e.id AS id
+  FROM d
+    CROSS JOIN k
+    CROSS JOIN LATERAL (
       SELECT p.id,p.quorate_moved
       FROM executions p CROSS JOIN generate_series(1,(SELECT 1)) no_sort
       WHERE p.quorate_list=k.y AND p.definition_id=ANY(ARRAY[d.x])
@@ -11748,6 +11791,79 @@ FROM (
 ORDER BY e.quorate_moved,e.id COLLATE "C";
 
 -- list
+WITH RECURSIVE d(x) AS (
+  SELECT (SELECT n.definition_id FROM executions n WHERE true ORDER BY n.definition_id LIMIT 1)
+  UNION ALL
+  SELECT (SELECT n.definition_id FROM executions n WHERE true AND n.definition_id>d.x ORDER BY n.definition_id LIMIT 1)
+  FROM d
+  WHERE d.x IS NOT NULL
+),
+  k(y) AS (VALUES (?))
+SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
+  e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token,
+  (
+    SELECT CAST(substr(t.value,length(t.value)-17) AS BIGINT)
+    FROM quorate_labels t
+    WHERE t.execution_id=e.id COLLATE "C" AND t.name||''='.edited:'||e.definition_id
+  ) AS edited
+FROM (
+  SELECT e.id AS id
+  FROM d
+    CROSS JOIN k
+    CROSS JOIN LATERAL (
+      SELECT p.id,p.definition_id
+      FROM (
+        SELECT g.value,g.execution_id
+        FROM quorate_labels g CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+        WHERE g.name='.edited:'||d.x AND g.value>=k.y||? AND g.value<k.y||';'
+        ORDER BY g.value,g.execution_id
+      ) g
+        CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id COLLATE "C"=g.execution_id OFFSET 0) p
+      WHERE true AND p.definition_id||''=d.x AND p.quorate_list=k.y AND p.quorate_moved<=?
+      ORDER BY g.value,g.execution_id
+      LIMIT ?
+    ) e
+  ORDER BY (
+    SELECT CAST(substr(t.value,length(t.value)-17) AS BIGINT)
+    FROM quorate_labels t
+    WHERE t.execution_id=e.id COLLATE "C" AND t.name||''='.edited:'||e.definition_id
+  ),
+    e.id COLLATE "C"
+  LIMIT ?
+) q
+  CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
+ORDER BY (
+  SELECT CAST(substr(t.value,length(t.value)-17) AS BIGINT)
+  FROM quorate_labels t
+  WHERE t.execution_id=e.id COLLATE "C" AND t.name||''='.edited:'||e.definition_id
+),
+  e.id COLLATE "C";
+
+-- list
+WITH d(x) AS (VALUES (?)),k(y) AS (VALUES (?))
+SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
+  e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token
+FROM (
+  SELECT e.id AS id
+  FROM d
+    CROSS JOIN k
+    CROSS JOIN LATERAL (
+      SELECT p.id,p.quorate_moved
+      FROM executions p CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+      WHERE p.quorate_list=k.y
+        AND p.definition_id=d.x
+        AND p.quorate_moved>?
+        AND (p.quorate_moved>=? OR p.commit_token BETWEEN ? AND ?)
+      ORDER BY p.quorate_moved DESC,p.id COLLATE "C" DESC
+      LIMIT ?
+    ) e
+  ORDER BY e.quorate_moved DESC,e.id COLLATE "C" DESC
+  LIMIT ?
+) q
+  CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
+ORDER BY e.quorate_moved DESC,e.id COLLATE "C" DESC;
+
+-- list
 WITH d(x) AS (VALUES (?)),k(y) AS (VALUES (?))
 SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
   e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token
@@ -11854,6 +11970,174 @@ FROM (
 ) q
   CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
 ORDER BY e.quorate_moved,e.id COLLATE "C";
+
+-- list
+WITH d(x) AS (VALUES (?)),k(y) AS (VALUES (?))
+SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
+  e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token,
+  (
+    SELECT CAST(substr(t.value,length(t.value)-17) AS BIGINT)
+    FROM quorate_labels t
+    WHERE t.execution_id=e.id COLLATE "C" AND t.name||''='.edited:'||e.definition_id
+  ) AS edited
+FROM (
+  SELECT e.id AS id
+  FROM d
+    CROSS JOIN k
+    CROSS JOIN LATERAL (
+      SELECT p.id,p.definition_id
+      FROM (
+        SELECT g.value,g.execution_id
+        FROM quorate_labels g CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+        WHERE g.name='.edited:'||d.x AND (g.value,g.execution_id)>(k.y||?,?) AND g.value<k.y||';'
+        ORDER BY g.value,g.execution_id
+      ) g
+        CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id COLLATE "C"=g.execution_id OFFSET 0) p
+      WHERE true AND p.definition_id||''=d.x AND p.quorate_list=k.y AND p.quorate_moved<=?
+      ORDER BY g.value,g.execution_id
+      LIMIT ?
+    ) e
+  ORDER BY (
+    SELECT CAST(substr(t.value,length(t.value)-17) AS BIGINT)
+    FROM quorate_labels t
+    WHERE t.execution_id=e.id COLLATE "C" AND t.name||''='.edited:'||e.definition_id
+  ),
+    e.id COLLATE "C"
+  LIMIT ?
+) q
+  CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
+ORDER BY (
+  SELECT CAST(substr(t.value,length(t.value)-17) AS BIGINT)
+  FROM quorate_labels t
+  WHERE t.execution_id=e.id COLLATE "C" AND t.name||''='.edited:'||e.definition_id
+),
+  e.id COLLATE "C";
+
+-- list
+WITH d(x) AS (VALUES (?)),k(y) AS (VALUES (?))
+SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
+  e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token,
+  (
+    SELECT CAST(substr(t.value,length(t.value)-17) AS BIGINT)
+    FROM quorate_labels t
+    WHERE t.execution_id=e.id COLLATE "C" AND t.name||''='.edited:'||e.definition_id
+  ) AS edited
+FROM (
+  SELECT e.id AS id
+  FROM d
+    CROSS JOIN k
+    CROSS JOIN LATERAL (
+      SELECT p.id,p.definition_id
+      FROM (
+        SELECT g.value,g.execution_id
+        FROM quorate_labels g CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+        WHERE g.name='.edited:'||d.x AND g.value>=k.y||? AND (g.value,g.execution_id)<(k.y||?,?)
+        ORDER BY g.value DESC,g.execution_id DESC
+      ) g
+        CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id COLLATE "C"=g.execution_id OFFSET 0) p
+      WHERE true AND p.definition_id||''=d.x AND p.quorate_list=k.y AND p.quorate_moved<=?
+      ORDER BY g.value DESC,g.execution_id DESC
+      LIMIT ?
+    ) e
+  ORDER BY (
+    SELECT CAST(substr(t.value,length(t.value)-17) AS BIGINT)
+    FROM quorate_labels t
+    WHERE t.execution_id=e.id COLLATE "C" AND t.name||''='.edited:'||e.definition_id
+  ) DESC,
+    e.id COLLATE "C" DESC
+  LIMIT ?
+) q
+  CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
+ORDER BY (
+  SELECT CAST(substr(t.value,length(t.value)-17) AS BIGINT)
+  FROM quorate_labels t
+  WHERE t.execution_id=e.id COLLATE "C" AND t.name||''='.edited:'||e.definition_id
+) DESC,
+  e.id COLLATE "C" DESC;
+
+-- list
+WITH d(x) AS (VALUES (?)),k(y) AS (VALUES (?))
+SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
+  e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token,
+  (
+    SELECT CAST(substr(t.value,length(t.value)-17) AS BIGINT)
+    FROM quorate_labels t
+    WHERE t.execution_id=e.id COLLATE "C" AND t.name||''='.edited:'||e.definition_id
+  ) AS edited
+FROM (
+  SELECT e.id AS id
+  FROM d
+    CROSS JOIN k
+    CROSS JOIN LATERAL (
+      SELECT p.id,p.definition_id
+      FROM (
+        SELECT g.value,g.execution_id
+        FROM quorate_labels g CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+        WHERE g.name='.edited:'||d.x AND g.value>=k.y||? AND g.value<k.y||';'
+        ORDER BY g.value DESC,g.execution_id DESC
+      ) g
+        CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id COLLATE "C"=g.execution_id OFFSET 0) p
+      WHERE true AND p.definition_id||''=d.x AND p.quorate_list=k.y AND p.quorate_moved<=?
+      ORDER BY g.value DESC,g.execution_id DESC
+      LIMIT ?
+    ) e
+  ORDER BY (
+    SELECT CAST(substr(t.value,length(t.value)-17) AS BIGINT)
+    FROM quorate_labels t
+    WHERE t.execution_id=e.id COLLATE "C" AND t.name||''='.edited:'||e.definition_id
+  ) DESC,
+    e.id COLLATE "C" DESC
+  LIMIT ?
+) q
+  CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
+ORDER BY (
+  SELECT CAST(substr(t.value,length(t.value)-17) AS BIGINT)
+  FROM quorate_labels t
+  WHERE t.execution_id=e.id COLLATE "C" AND t.name||''='.edited:'||e.definition_id
+) DESC,
+  e.id COLLATE "C" DESC;
+
+-- list
+WITH d(x) AS (VALUES (?)),k(y) AS (VALUES (?))
+SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
+  e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token,
+  (
+    SELECT CAST(substr(t.value,length(t.value)-17) AS BIGINT)
+    FROM quorate_labels t
+    WHERE t.execution_id=e.id COLLATE "C" AND t.name||''='.edited:'||e.definition_id
+  ) AS edited
+FROM (
+  SELECT e.id AS id
+  FROM d
+    CROSS JOIN k
+    CROSS JOIN LATERAL (
+      SELECT p.id,p.definition_id
+      FROM (
+        SELECT g.value,g.execution_id
+        FROM quorate_labels g CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+        WHERE g.name='.edited:'||d.x AND g.value>=k.y||? AND g.value<k.y||';'
+        ORDER BY g.value,g.execution_id
+      ) g
+        CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id COLLATE "C"=g.execution_id OFFSET 0) p
+      WHERE true AND p.definition_id||''=d.x AND p.quorate_list=k.y AND p.quorate_moved<=?
+      ORDER BY g.value,g.execution_id
+      LIMIT ?
+    ) e
+  ORDER BY (
+    SELECT CAST(substr(t.value,length(t.value)-17) AS BIGINT)
+    FROM quorate_labels t
+    WHERE t.execution_id=e.id COLLATE "C" AND t.name||''='.edited:'||e.definition_id
+  ),
+    e.id COLLATE "C"
+  LIMIT ?
+) q
+  CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
+ORDER BY (
+  SELECT CAST(substr(t.value,length(t.value)-17) AS BIGINT)
+  FROM quorate_labels t
+  WHERE t.execution_id=e.id COLLATE "C" AND t.name||''='.edited:'||e.definition_id
+),
+  e.id COLLATE "C";
 
 -- load
 WITH w(id) AS (SELECT unnest((SELECT ?)))

@@ -3238,6 +3238,26 @@ FROM (
   WHERE e.id IN (
     SELECT p.id
     FROM executions p
+    WHERE p.definition_id=d.x
+      AND p.quorate_list=k.y
+      AND p.quorate_moved>?
+      AND (p.quorate_moved>=? OR p.commit_token BETWEEN ? AND ?)
+      AND p.id<x''
+    ORDER BY p.quorate_moved,p.id
+    LIMIT ?
+  )
+  LIMIT ?
+) q;
+
+-- count
+WITH d(x) AS (VALUES (?)),k(y) AS (VALUES (?))
+SELECT count(*) AS n
+FROM (
+  SELECT e.id AS id
+  FROM d CROSS JOIN k CROSS JOIN executions e
+  WHERE e.id IN (
+    SELECT p.id
+    FROM executions p
     WHERE p.definition_id=d.x AND p.quorate_list=k.y AND p.quorate_moved>0 AND p.quorate_moved<? AND p.id<? AND p.id>=?
     ORDER BY p.quorate_moved,p.id
     LIMIT ?
@@ -3256,6 +3276,29 @@ FROM (
     FROM executions p
     WHERE p.definition_id=d.x AND p.quorate_list=k.y AND p.quorate_moved>0 AND p.quorate_moved<? AND p.id<x''
     ORDER BY p.quorate_moved,p.id
+    LIMIT ?
+  )
+  LIMIT ?
+) q;
+
+-- count
+WITH d(x) AS (VALUES (?)),k(y) AS (VALUES (?))
+SELECT count(*) AS n
+FROM (
+  SELECT e.id AS id
+  FROM d CROSS JOIN k CROSS JOIN executions e
+  WHERE e.id IN (
+    SELECT p.id
+    FROM quorate_labels g CROSS JOIN executions p
+    WHERE g.name='.edited:'||d.x
+      AND g.value>=k.y||?
+      AND g.value<k.y||';'
+      AND p.id=g.execution_id
+      AND p.definition_id||''=d.x
+      AND p.quorate_list=k.y
+      AND p.quorate_moved<=?
+      AND p.id<x''
+    ORDER BY g.value,g.execution_id
     LIMIT ?
   )
   LIMIT ?
@@ -9905,6 +9948,81 @@ WHERE e.id=q.id
 ORDER BY e.id;
 
 -- list
+WITH RECURSIVE d(x) AS (
+  SELECT (SELECT n.definition_id FROM executions n WHERE true ORDER BY n.definition_id LIMIT 1)
+  UNION ALL
+  SELECT (SELECT n.definition_id FROM executions n WHERE true AND n.definition_id>d.x ORDER BY n.definition_id LIMIT 1)
+  FROM d
+  WHERE d.x IS NOT NULL
+),
+  k(y) AS (VALUES (?))
+SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
+  e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token,
+  (
+    SELECT CAST(substr(t.value,length(t.value)-17) AS BIGINT)
+    FROM quorate_labels t
+    WHERE t.execution_id=e.id AND t.name||''='.edited:'||e.definition_id
+  ) AS edited
+FROM (
+  SELECT e.id AS id
+  FROM d CROSS JOIN k CROSS JOIN executions e
+  WHERE e.id IN (
+    SELECT p.id
+    FROM quorate_labels g CROSS JOIN executions p
+    WHERE g.name='.edited:'||d.x
+      AND g.value>=k.y||?
+      AND g.value<k.y||';'
+      AND p.id=g.execution_id
+      AND p.definition_id||''=d.x
+      AND p.quorate_list=k.y
+      AND p.quorate_moved<=?
+      AND p.id<x''
+    ORDER BY g.value,g.execution_id
+    LIMIT ?
+  )
+  ORDER BY (
+    SELECT CAST(substr(t.value,length(t.value)-17) AS BIGINT)
+    FROM quorate_labels t
+    WHERE t.execution_id=e.id AND t.name||''='.edited:'||e.definition_id
+  ),
+    e.id
+  LIMIT ?
+) q
+  CROSS JOIN executions e
+WHERE e.id=q.id
+ORDER BY (
+  SELECT CAST(substr(t.value,length(t.value)-17) AS BIGINT)
+  FROM quorate_labels t
+  WHERE t.execution_id=e.id AND t.name||''='.edited:'||e.definition_id
+),
+  e.id;
+
+-- list
+WITH d(x) AS (VALUES (?)),k(y) AS (VALUES (?))
+SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
+  e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token
+FROM (
+  SELECT e.id AS id
+  FROM d CROSS JOIN k CROSS JOIN executions e
+  WHERE e.id IN (
+    SELECT p.id
+    FROM executions p
+    WHERE p.definition_id=d.x
+      AND p.quorate_list=k.y
+      AND p.quorate_moved>?
+      AND (p.quorate_moved>=? OR p.commit_token BETWEEN ? AND ?)
+      AND p.id<x''
+    ORDER BY p.quorate_moved DESC,p.id DESC
+    LIMIT ?
+  )
+  ORDER BY e.quorate_moved DESC,e.id DESC
+  LIMIT ?
+) q
+  CROSS JOIN executions e
+WHERE e.id=q.id
+ORDER BY e.quorate_moved DESC,e.id DESC;
+
+-- list
 WITH d(x) AS (VALUES (?)),k(y) AS (VALUES (?))
 SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
   e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token
@@ -10004,6 +10122,178 @@ FROM (
   CROSS JOIN executions e
 WHERE e.id=q.id
 ORDER BY e.id;
+
+-- list
+WITH d(x) AS (VALUES (?)),k(y) AS (VALUES (?))
+SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
+  e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token,
+  (
+    SELECT CAST(substr(t.value,length(t.value)-17) AS BIGINT)
+    FROM quorate_labels t
+    WHERE t.execution_id=e.id AND t.name||''='.edited:'||e.definition_id
+  ) AS edited
+FROM (
+  SELECT e.id AS id
+  FROM d CROSS JOIN k CROSS JOIN executions e
+  WHERE e.id IN (
+    SELECT p.id
+    FROM quorate_labels g CROSS JOIN executions p
+    WHERE g.name='.edited:'||d.x
+      AND (g.value,g.execution_id)>(k.y||?,?)
+      AND g.value<k.y||';'
+      AND p.id=g.execution_id
+      AND p.definition_id||''=d.x
+      AND p.quorate_list=k.y
+      AND p.quorate_moved<=?
+      AND p.id<x''
+    ORDER BY g.value,g.execution_id
+    LIMIT ?
+  )
+  ORDER BY (
+    SELECT CAST(substr(t.value,length(t.value)-17) AS BIGINT)
+    FROM quorate_labels t
+    WHERE t.execution_id=e.id AND t.name||''='.edited:'||e.definition_id
+  ),
+    e.id
+  LIMIT ?
+) q
+  CROSS JOIN executions e
+WHERE e.id=q.id
+ORDER BY (
+  SELECT CAST(substr(t.value,length(t.value)-17) AS BIGINT)
+  FROM quorate_labels t
+  WHERE t.execution_id=e.id AND t.name||''='.edited:'||e.definition_id
+),
+  e.id;
+
+-- list
+WITH d(x) AS (VALUES (?)),k(y) AS (VALUES (?))
+SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
+  e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token,
+  (
+    SELECT CAST(substr(t.value,length(t.value)-17) AS BIGINT)
+    FROM quorate_labels t
+    WHERE t.execution_id=e.id AND t.name||''='.edited:'||e.definition_id
+  ) AS edited
+FROM (
+  SELECT e.id AS id
+  FROM d CROSS JOIN k CROSS JOIN executions e
+  WHERE e.id IN (
+    SELECT p.id
+    FROM quorate_labels g CROSS JOIN executions p
+    WHERE g.name='.edited:'||d.x
+      AND g.value>=k.y||?
+      AND (g.value,g.execution_id)<(k.y||?,?)
+      AND p.id=g.execution_id
+      AND p.definition_id||''=d.x
+      AND p.quorate_list=k.y
+      AND p.quorate_moved<=?
+      AND p.id<x''
+    ORDER BY g.value DESC,g.execution_id DESC
+    LIMIT ?
+  )
+  ORDER BY (
+    SELECT CAST(substr(t.value,length(t.value)-17) AS BIGINT)
+    FROM quorate_labels t
+    WHERE t.execution_id=e.id AND t.name||''='.edited:'||e.definition_id
+  ) DESC,
+    e.id DESC
+  LIMIT ?
+) q
+  CROSS JOIN executions e
+WHERE e.id=q.id
+ORDER BY (
+  SELECT CAST(substr(t.value,length(t.value)-17) AS BIGINT)
+  FROM quorate_labels t
+  WHERE t.execution_id=e.id AND t.name||''='.edited:'||e.definition_id
+) DESC,
+  e.id DESC;
+
+-- list
+WITH d(x) AS (VALUES (?)),k(y) AS (VALUES (?))
+SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
+  e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token,
+  (
+    SELECT CAST(substr(t.value,length(t.value)-17) AS BIGINT)
+    FROM quorate_labels t
+    WHERE t.execution_id=e.id AND t.name||''='.edited:'||e.definition_id
+  ) AS edited
+FROM (
+  SELECT e.id AS id
+  FROM d CROSS JOIN k CROSS JOIN executions e
+  WHERE e.id IN (
+    SELECT p.id
+    FROM quorate_labels g CROSS JOIN executions p
+    WHERE g.name='.edited:'||d.x
+      AND g.value>=k.y||?
+      AND g.value<k.y||';'
+      AND p.id=g.execution_id
+      AND p.definition_id||''=d.x
+      AND p.quorate_list=k.y
+      AND p.quorate_moved<=?
+      AND p.id<x''
+    ORDER BY g.value DESC,g.execution_id DESC
+    LIMIT ?
+  )
+  ORDER BY (
+    SELECT CAST(substr(t.value,length(t.value)-17) AS BIGINT)
+    FROM quorate_labels t
+    WHERE t.execution_id=e.id AND t.name||''='.edited:'||e.definition_id
+  ) DESC,
+    e.id DESC
+  LIMIT ?
+) q
+  CROSS JOIN executions e
+WHERE e.id=q.id
+ORDER BY (
+  SELECT CAST(substr(t.value,length(t.value)-17) AS BIGINT)
+  FROM quorate_labels t
+  WHERE t.execution_id=e.id AND t.name||''='.edited:'||e.definition_id
+) DESC,
+  e.id DESC;
+
+-- list
+WITH d(x) AS (VALUES (?)),k(y) AS (VALUES (?))
+SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
+  e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token,
+  (
+    SELECT CAST(substr(t.value,length(t.value)-17) AS BIGINT)
+    FROM quorate_labels t
+    WHERE t.execution_id=e.id AND t.name||''='.edited:'||e.definition_id
+  ) AS edited
+FROM (
+  SELECT e.id AS id
+  FROM d CROSS JOIN k CROSS JOIN executions e
+  WHERE e.id IN (
+    SELECT p.id
+    FROM quorate_labels g CROSS JOIN executions p
+    WHERE g.name='.edited:'||d.x
+      AND g.value>=k.y||?
+      AND g.value<k.y||';'
+      AND p.id=g.execution_id
+      AND p.definition_id||''=d.x
+      AND p.quorate_list=k.y
+      AND p.quorate_moved<=?
+      AND p.id<x''
+    ORDER BY g.value,g.execution_id
+    LIMIT ?
+  )
+  ORDER BY (
+    SELECT CAST(substr(t.value,length(t.value)-17) AS BIGINT)
+    FROM quorate_labels t
+    WHERE t.execution_id=e.id AND t.name||''='.edited:'||e.definition_id
+  ),
+    e.id
+  LIMIT ?
+) q
+  CROSS JOIN executions e
+WHERE e.id=q.id
+ORDER BY (
+  SELECT CAST(substr(t.value,length(t.value)-17) AS BIGINT)
+  FROM quorate_labels t
+  WHERE t.execution_id=e.id AND t.name||''='.edited:'||e.definition_id
+),
+  e.id;
 
 -- load
 SELECT e.id AS id,e.version AS version,e.commit_token AS token,e.definition_id AS definition,e.quorate_created AS created,

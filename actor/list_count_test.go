@@ -17,7 +17,7 @@ func onEachEngine(t *testing.T, test func(*testing.T, engine.Engine)) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			defer eng.Close()
+			t.Cleanup(func() { eng.Close() })
 			test(t, eng)
 		})
 	}

@@ -24,6 +24,7 @@ type loadedPage struct {
 // loadedItem is an execution of a page, or the reason why its row cannot be loaded.
 type loadedItem struct {
 	id        string
+	listed    *store.Summary // as the list saw it, before the load
 	execution *store.Execution
 	err       error
 }
@@ -73,7 +74,7 @@ func loadItems(ctx context.Context, st *store.Store, summaries []store.Summary) 
 	itemOfRead := make([]*loadedItem, 0, len(summaries))
 	for i := range summaries {
 		item := &items[i]
-		item.id = summaries[i].ID
+		item.id, item.listed = summaries[i].ID, &summaries[i]
 		read, err := st.PrepareLoad(item.id)
 		if err != nil { // A program with other limits has stored this id.
 			item.err = &store.InvalidDataError{ID: item.id, Reason: err.Error()}

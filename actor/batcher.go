@@ -28,6 +28,7 @@ type batcherInternals[T any] interface {
 	Hold(*batcher.Ticket[T]) bool
 	Release(*batcher.Ticket[T])
 	Remove(*batcher.Ticket[T])
+	Pending(key string) []T
 	BeThrifty()
 	BeEager()
 	SetGroupBatch(maxItems int)

@@ -63,11 +63,11 @@ func stored(t *testing.T, eng engine.Engine, id string) (version, events int) {
 	return int(n), results[1].Len()
 }
 
-var chainEngines = map[string]func(t *testing.T) engine.Source{
-	"sqlite":     func(*testing.T) engine.Source { return sqlite.File(":memory:") },
-	"postgres":   func(t *testing.T) engine.Source { return postgres.Server(postgrestest.Schema(t)) },
-	"rqlitetest": func(t *testing.T) engine.Source { return client.Cluster(rqlitetest.Start(t).URLs()) },
-	"rqlited": func(t *testing.T) engine.Source {
+var chainEngines = map[string]func(t testing.TB) engine.Source{
+	"sqlite":     func(testing.TB) engine.Source { return sqlite.File(":memory:") },
+	"postgres":   func(t testing.TB) engine.Source { return postgres.Server(postgrestest.Schema(t)) },
+	"rqlitetest": func(t testing.TB) engine.Source { return client.Cluster(rqlitetest.Start(t).URLs()) },
+	"rqlited": func(t testing.TB) engine.Source {
 		c, err := rqlited.Start(t.Context(), rqlited.Options{Binary: rqlited.Require(t)})
 		if err != nil {
 			t.Fatal(err)

@@ -46,6 +46,18 @@ func (s *Store) serveMailbox() {
 	}
 }
 
+// awaitMailbox returns once the commits that the mailbox has taken are in the write queue, or ctx ends.
+func (c *core) awaitMailbox(ctx context.Context) {
+	if !c.hasMailedCommits.Load() {
+		return
+	}
+	select {
+	case c.mailbox <- nil: // It is taken only after the previous request has been queued.
+	case <-c.mailboxDone:
+	case <-ctx.Done():
+	}
+}
+
 // PrepareCommit validates and encodes a commit, without blocking. It returns a request, which you send to
 // [Store.Mailbox], and the commit's future. ctx limits how long the request waits for room in the queue, as in
 // [Store.Commit]. Any error is a [*store.InvalidError].
@@ -54,6 +66,7 @@ func (s *Store) PrepareCommit(ctx context.Context, c *store.Commit) (*Request, *
 	if err != nil {
 		return nil, nil, err
 	}
+	s.hasMailedCommits.Store(true)
 	f := s.newCommit(ctx, w)
 	return &Request{submit: func(s *Store) { f.write.submit(ctx, false /* try */) }}, f, nil
 }

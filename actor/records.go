@@ -46,7 +46,8 @@ type Records[T any] struct {
 type Record[T any] struct {
 	// ID is the execution's id. Ids are unique across all definitions.
 	ID string
-	// Version is the version that was loaded, or 0 for a new record.
+	// Version is the version that was loaded, or 0 for a new record. A record starts at a random version, and each
+	// change adds 1. A version of a deleted record therefore does not match the id's next record.
 	Version int64
 	// Value is the application's data.
 	Value T
@@ -89,8 +90,9 @@ func (r *Records[T]) recordOf(e *store.Execution) (Record[T], error) {
 // version. Load the record again before you save another change.
 //
 // If record.Version is 0, Save creates the record, with a new id if record.ID is empty. It fails with
-// [store.ErrConflict] if the id is in use. To copy a loaded record with its undeclared fields, change its ID and set
-// its Version to 0. Labels, timers and the status are not copied.
+// [store.ErrConflict] if the record exists, and with [store.ErrInvalid] if the id belongs to another definition. To copy
+// a loaded record with its undeclared fields, change its ID and set its Version to 0. Labels, timers and the status are
+// not copied.
 //
 // Otherwise the record must have been loaded under its ID, or Save fails with [store.ErrInvalid]. Save fails with
 // ErrConflict if the stored record has changed since then, or if record.Version is not the version that was loaded. To
@@ -113,9 +115,6 @@ func (r *Records[T]) NewCommit(record Record[T]) (*store.Commit, error) {
 // The rules and errors of [Store.Update] apply, and so do the errors of [Records.Load]. In particular, fn may run
 // several times, and must return quickly. It can use the commit to add labels, timers and events, or to set the
 // execution's status. It must not change the execution's Context, which is replaced by the value.
-//
-// Several updates that share a commit can see the same c.Execution.Version. To store a change only if the record is
-// still at a known version, use [Records.Save].
 func (r *Records[T]) Update(ctx context.Context, id string, fn func(*T, *store.Commit) error) *Future[T] {
 	return r.update(ctx, id, false /* creates */, fn)
 }
@@ -143,9 +142,12 @@ func (r *Records[T]) update(ctx context.Context, id string, creates bool, fn fun
 }
 
 // Delete removes a loaded record and its data, as [store.Store.Delete] does. It checks the version like [Records.Save],
-// and fails with [store.ErrInvalid] if the record was not loaded. Deleting a record that is already gone succeeds.
+// and fails with [store.ErrInvalid] if the record was not loaded. If several callers delete a record, one succeeds, and
+// the others get [store.ErrNotFound].
 //
-// Delete blocks and is not batched. It does not wait for pending writes, so await those of the record first.
+// Delete blocks until it has a result, but concurrent calls share their requests. It treats ctx as [Store.Commit] and
+// [Future.Await] do, so an accepted deletion continues after ctx has ended, and [Store.Close] waits for it. Delete does
+// not wait for the record's other pending writes, so await those first.
 func (r *Records[T]) Delete(ctx context.Context, record Record[T]) error {
 	return r.set.delete(ctx, record.ref())
 }

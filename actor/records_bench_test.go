@@ -188,3 +188,36 @@ func medianOf(values []float64) float64 {
 	slices.Sort(values)
 	return values[len(values)/2]
 }
+
+// BenchmarkDelete has 256 callers that each delete loaded records, one after the other. "deletes/s" is the median rate of
+// the rounds.
+func BenchmarkDelete(b *testing.B) {
+	for _, name := range slices.Sorted(maps.Keys(chainEngines)) {
+		b.Run(name, func(b *testing.B) {
+			ctx := b.Context()
+			s, err := Open(ctx, chainEngines[name](b), quiet)
+			if err != nil {
+				b.Fatal(err)
+			}
+			defer mustClose(b, s)
+			orders := typedOrders{RecordsOf[benchOrder](s, "order")}
+			var rates []float64
+			for b.Loop() {
+				var loaded sync.Map
+				rateOf(b, func(prefix string, i int) error {
+					id := store.NewID()
+					createErr := orders.create(ctx, id)
+					record, loadErr := orders.records.Load(ctx, id).Await(ctx)
+					loaded.Store(fmt.Sprint(prefix, i), record)
+					return errors.Join(createErr, loadErr)
+				})
+				rates = append(rates, rateOf(b, func(prefix string, i int) error {
+					record, _ := loaded.Load(fmt.Sprint(prefix, i))
+					return orders.records.Delete(ctx, record.(Record[benchOrder]))
+				}))
+			}
+			b.ReportMetric(0, "ns/op")
+			b.ReportMetric(medianOf(rates), "deletes/s")
+		})
+	}
+}

@@ -94,7 +94,7 @@ func TestTypedCallsCanBeRefusedAndCancelled(t *testing.T) {
 		}
 		synctest.Wait()
 		page := await(t, invoices.List(ctx, store.ListQuery{}))
-		hasEffect := func(r Record[invoice]) bool { return r.ID == "new 001" || r.ID == "001" && r.Version > 1 }
+		hasEffect := func(r Record[invoice]) bool { return r.ID == "new 001" || r.ID == "001" && r.Value.Number != 1 }
 		if slices.ContainsFunc(page.Items, hasEffect) {
 			t.Errorf("the cancelled call was applied: %+v", page)
 		}

@@ -94,7 +94,7 @@ func (c *recordsCase) invalidDataHidesNoOtherRecord() {
 		wantInvalid(wantErr(c, c.invoices.Update(ctx, id, nextNumber)), id)
 		wantInvalid(wantErr(c, c.invoices.Upsert(ctx, id, nextNumber)), id)
 	}
-	c.wantStored("b", 1, `{"Number":"two"}`)
+	c.wantStored("b", `{"Number":"two"}`)
 
 	page, err := c.invoices.List(ctx, store.ListQuery{Limit: 4}).Await(ctx)
 	wantInvalid(err, c.id("b"))

@@ -6,6 +6,8 @@ import (
 	"fmt"
 	"reflect"
 
+	"github.com/quorate/quorate/internal/base/hidden"
+	"github.com/quorate/quorate/internal/sql/plan"
 	"github.com/quorate/quorate/store"
 )
 
@@ -53,7 +55,9 @@ func (rs *recordSet) newCommit(ref recordRef, value any) (*store.Commit, error) 
 	if err := rs.codec.encode("commit", e, value); err != nil {
 		return nil, err
 	}
-	return &store.Commit{Execution: e}, nil
+	c := &store.Commit{Execution: e}
+	hidden.Of(c).FirstVersion = plan.FirstVersion()
+	return c, nil
 }
 
 // baseOf returns the execution in which to store a record's value.
@@ -125,12 +129,6 @@ func (rs *recordSet) change(id string, c *store.Commit, value, result any, modif
 	} else if err := rs.decode("update", c.Execution, value); err != nil {
 		return err
 	}
-	// Version 0 tells a function that it creates the record. If an earlier update of the shared commit has done that,
-	// the function sees the version that this commit will store.
-	isCreatedByEarlierUpdate := exists && c.Execution.Version == 0
-	if isCreatedByEarlierUpdate {
-		c.Execution.Version++
-	}
 	given := *c.Execution
 	switch err := modify(); {
 	case errors.Is(err, store.ErrSkip) && exists:
@@ -146,9 +144,7 @@ func (rs *recordSet) change(id string, c *store.Commit, value, result any, modif
 	case c.Execution.Context != given.Context:
 		return &store.InvalidError{Field: "Execution.Context", Reason: "must not be changed in a typed update; change the value instead"}
 	}
-	if isCreatedByEarlierUpdate {
-		c.Execution.Version--
-	}
+	hidden.Of(c).FirstVersion = plan.FirstVersion()
 	if err := rs.codec.encode("update", c.Execution, value); err != nil {
 		return err
 	}
@@ -159,8 +155,5 @@ func (rs *recordSet) delete(ctx context.Context, ref recordRef) error {
 	if err := rs.checkLoaded(ref); err != nil {
 		return err
 	}
-	if err := rs.s.errIfClosing("delete"); err != nil {
-		return err
-	}
-	return rs.s.st.Delete(ctx, ref.loaded)
+	return rs.s.delete(ctx, ref.loaded)
 }

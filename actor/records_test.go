@@ -75,14 +75,14 @@ func (c *recordsCase) createRaw(definition, name, context string) {
 	await(c, c.s.Save(c.Context(), e))
 }
 
-func (c *recordsCase) wantStored(name string, version int64, context string) {
+func (c *recordsCase) wantStored(name, context string) {
 	c.Helper()
 	e, err := c.s.Load(c.Context(), c.id(name)).Await(c.Context())
 	if err != nil {
 		c.Fatal(err)
 	}
-	if e.Version != version || e.Context.Raw() != context {
-		c.Errorf("%s is at version %d with %s, want version %d with %s", name, e.Version, e.Context.Raw(), version, context)
+	if e.Context.Raw() != context {
+		c.Errorf("%s has %s, want %s", name, e.Context.Raw(), context)
 	}
 }
 
@@ -120,6 +120,13 @@ func TestRecordsOnEachEngine(t *testing.T) {
 		"pages":                     (*recordsCase).pagesTakeTwoRequests,
 		"changes during a list":     (*recordsCase).changesDuringAList,
 		"results share no memory":   (*recordsCase).resultsShareNoMemory,
+		"own states":                (*recordsCase).untypedUpdatesGetTheirOwnStates,
+		"version check in updates":  (*recordsCase).oneUpdatePassesAVersionCheck,
+		"update after save":         (*recordsCase).updatesFollowUnawaitedSaves,
+		"recreation":                (*recordsCase).oldVersionsDoNotMatchANewRecord,
+		"repeated events":           (*recordsCase).repeatedEventsFailAlone,
+		"one-time token":            (*recordsCase).oneDeleteSucceeds,
+		"many deletes":              (*recordsCase).deletesShareRequests,
 		"maps and untyped contexts": (*recordsCase).mapsAndObjectsAreValues,
 	}
 	for name, source := range chainEngines {
@@ -154,16 +161,16 @@ func (c *recordsCase) saveCreates() {
 	if first.ID == "" || first.ID == second.ID {
 		c.Errorf("the generated ids are %q and %q", first.ID, second.ID)
 	}
-	if got := await(c, c.invoices.Load(ctx, first.ID)); got.ID != first.ID || got.Version != 1 || got.Value.Number != 7 {
+	if got := await(c, c.invoices.Load(ctx, first.ID)); got.ID != first.ID || got.Version != first.Version || got.Value.Number != 7 {
 		c.Errorf("loaded %+v", got)
 	}
 	original := c.create("a", invoice{Number: 1})
 	wantErr(c, c.invoices.Save(ctx, Record[invoice]{ID: original.ID}), store.ErrConflict)
-	c.wantStored("a", 1, `{"Number":1}`)
+	c.wantStored("a", `{"Number":1}`)
 
 	original.ID, original.Version = c.id("copy"), 0
 	await(c, c.invoices.Save(ctx, original))
-	c.wantStored("copy", 1, `{"Number":1}`)
+	c.wantStored("copy", `{"Number":1}`)
 	wantErr(c, c.invoices.Load(ctx, c.id("missing")), store.ErrNotFound)
 }
 
@@ -184,11 +191,11 @@ func (c *recordsCase) saveChecksTheVersion() {
 	ctx := c.Context()
 	stale := c.create("a", invoice{Number: 1})
 	stale.Value.Number = 2
-	if done := await(c, c.invoices.Save(ctx, stale)); done.Version != 2 {
+	if done := await(c, c.invoices.Save(ctx, stale)); done.Version != stale.Version+1 {
 		c.Errorf("saved version %d", done.Version)
 	}
 	wantErr(c, c.invoices.Save(ctx, stale), store.ErrConflict)
-	stale.Version = 2 // This is the stored version, so the error must not claim that the database has version 1.
+	stale.Version++ // This is the stored version, so the error must not claim that the database has another.
 	if err := wantErr(c, c.invoices.Save(ctx, stale), store.ErrConflict); !strings.Contains(fmt.Sprint(err), "when the record was loaded") {
 		c.Errorf("the error is %q", err)
 	}
@@ -197,24 +204,24 @@ func (c *recordsCase) saveChecksTheVersion() {
 		wantErr(c, c.invoices.Save(ctx, record), errs[i])
 		checkErr(c, errOf(c.invoices.NewCommit(record)), errs[i])
 	}
-	c.wantStored("a", 2, `{"Number":2}`)
+	c.wantStored("a", `{"Number":2}`)
 }
 
 func (c *recordsCase) oneEditPerVersion() {
-	c.create("a", invoice{})
+	ifMatch := c.create("a", invoice{}).Version
 	errs := make([]error, 5)
 	var wg sync.WaitGroup
 	for i := range errs {
 		wg.Go(func() {
 			record := c.load("a")
-			record.Version = 1 // from If-Match
+			record.Version = ifMatch
 			record.Value.Number = 10 + i
 			errs[i] = errOf(c.invoices.Save(c.Context(), record).Await(c.Context()))
 		})
 	}
 	wg.Wait()
 	winner := slices.Index(errs, nil)
-	c.wantStored("a", 2, fmt.Sprintf(`{"Number":%d}`, 10+winner))
+	c.wantStored("a", fmt.Sprintf(`{"Number":%d}`, 10+winner))
 	for i, err := range errs {
 		if i != winner {
 			checkErr(c, err, store.ErrConflict)
@@ -233,23 +240,22 @@ func (c *recordsCase) deleteChecksTheVersion() {
 	for i, record := range records {
 		checkErr(c, c.invoices.Delete(ctx, record), errs[i])
 	}
-	c.wantStored("a", 2, `{"Number":1}`)
+	c.wantStored("a", `{"Number":1}`)
 
-	for range 2 {
-		if err := c.invoices.Delete(ctx, current); err != nil {
-			c.Error(err)
-		}
+	if err := c.invoices.Delete(ctx, current); err != nil {
+		c.Error(err)
 	}
+	checkErr(c, c.invoices.Delete(ctx, current), store.ErrNotFound)
 	wantErr(c, c.invoices.Save(ctx, current), store.ErrConflict)
 	current.Version = 0
 	wantErr(c, c.invoices.Save(ctx, current), store.ErrConflict)
 	wantErr(c, c.invoices.Load(ctx, current.ID), store.ErrNotFound)
 
-	// Another definition takes the id, and is at the version of the stale record.
+	// Another definition takes the id.
 	c.createRaw("successor", "a", `{"kept":true}`)
 	checkErr(c, c.invoices.Delete(ctx, stale), store.ErrConflict)
 	wantErr(c, c.invoices.Save(ctx, stale), store.ErrConflict)
-	c.wantStored("a", 1, `{"kept":true}`)
+	c.wantStored("a", `{"kept":true}`)
 }
 
 func (c *recordsCase) newCommitTakesEffects() {
@@ -289,7 +295,7 @@ func (c *recordsCase) newCommitTakesEffects() {
 	}
 	await(c, c.invoices.Update(ctx, c.id("a"), fire))
 	wantErr(c, c.invoices.Update(ctx, c.id("a"), fire), store.ErrGone)
-	c.wantStored("a", 3, `{"Number":2}`)
+	c.wantStored("a", `{"Number":2}`)
 }
 
 func (c *recordsCase) otherFieldsStay() {
@@ -324,7 +330,7 @@ func (c *recordsCase) twoVersionsOfAType() {
 	await(c, c.invoices.Save(ctx, record))
 	await(c, c.invoices.Update(ctx, record.ID, nextNumber))
 	const stored = `{"Number":2,"Currency":"EUR","Lines":[{"Item":"shirt","Size":"L"},{"Item":"tea"}]}`
-	c.wantStored("a", 3, stored)
+	c.wantStored("a", stored)
 
 	err := wantErr(c, c.invoices.Update(ctx, record.ID, func(v *invoice, _ *store.Commit) error {
 		slices.Reverse(v.Lines)
@@ -333,7 +339,7 @@ func (c *recordsCase) twoVersionsOfAType() {
 	if text := fmt.Sprint(err); !strings.Contains(text, "Lines.Size") || strings.Contains(text, "handler") {
 		c.Errorf("the error is %q", text)
 	}
-	c.wantStored("a", 3, stored)
+	c.wantStored("a", stored)
 }
 
 func (c *recordsCase) copiesKeepUnknownFields() {
@@ -346,9 +352,9 @@ func (c *recordsCase) copiesKeepUnknownFields() {
 	for name, definition := range map[string]string{"copy": c.definition, "archived": "archive"} {
 		record.ID = c.id(name)
 		await(c, RecordsOf[invoice](c.s, definition).Save(c.Context(), record))
-		c.wantStored(name, 1, copied)
+		c.wantStored(name, copied)
 	}
-	c.wantStored("a", 1, original)
+	c.wantStored("a", original)
 }
 
 func (c *recordsCase) aRemovedFieldCanBeCleared() {
@@ -374,7 +380,7 @@ func (c *recordsCase) aRemovedFieldCanBeCleared() {
 		return nil
 	}))
 	await(c, c.invoices.Update(ctx, id, edit))
-	c.wantStored("a", 3, `{"Number":1,"Lines":[{"Item":"coat"}]}`)
+	c.wantStored("a", `{"Number":1,"Lines":[{"Item":"coat"}]}`)
 }
 
 func (c *recordsCase) mapEntriesKeepUnknownFields() {
@@ -393,7 +399,7 @@ func (c *recordsCase) mapEntriesKeepUnknownFields() {
 	await(c, update(func(lines map[string]invoiceLine) { lines["a"] = invoiceLine{"coat"} }))
 	await(c, update(func(lines map[string]invoiceLine) { lines["c"] = invoiceLine{"tea"} }))
 	await(c, update(func(lines map[string]invoiceLine) { delete(lines, "b") }))
-	c.wantStored("a", 4, `{"Lines":{"a":{"Item":"coat","Size":"L"},"c":{"Item":"tea"}}}`)
+	c.wantStored("a", `{"Lines":{"a":{"Item":"coat","Size":"L"},"c":{"Item":"tea"}}}`)
 }
 
 // wantUnstorable expects that neither Save nor Upsert stores a value, and that both name the reason.
@@ -454,7 +460,7 @@ func (c *recordsCase) updatesGetTheirOwnResults() {
 	if v := await(c, c.invoices.Update(ctx, id, spoil(store.ErrSkip))); v.Number != 160 {
 		c.Errorf("a skip without a commit got %+v", v)
 	}
-	c.wantStored("a", 2, `{"Number":160,"untyped":true}`) // They have all shared one commit.
+	c.wantStored("a", `{"Number":160,"untyped":true}`)
 }
 
 func (c *recordsCase) upsertCreates() {
@@ -482,7 +488,7 @@ func (c *recordsCase) upsertCreates() {
 			c.Errorf("update %d gave %+v", i+1, v)
 		}
 	}
-	c.wantStored("a", 1, `{"Number":3}`)
+	c.wantStored("a", `{"Number":3}`)
 
 	// Another process deletes the record between the load and the commit.
 	deleteOnce := sync.OnceValue(func() error { return c.rival.Sync().Delete(ctx, await(c, c.rival.Load(ctx, id))) })
@@ -492,7 +498,7 @@ func (c *recordsCase) upsertCreates() {
 	if v.Number != 1 {
 		c.Errorf("after a deletion, Upsert gave %+v", v)
 	}
-	c.wantStored("a", 1, `{"Number":1}`)
+	c.wantStored("a", `{"Number":1}`)
 }
 
 func (c *recordsCase) onlyTheCreatorSeesVersionZero() {
@@ -516,7 +522,7 @@ func (c *recordsCase) onlyTheCreatorSeesVersionZero() {
 		}
 	}
 	wantErr(c, invalid, store.ErrInvalid)
-	c.wantStored("a", 1, `{"Number":1003}`) // They have all shared one commit.
+	c.wantStored("a", `{"Number":1003}`)
 }
 
 func (c *recordsCase) upsertLosesARace() {
@@ -532,9 +538,9 @@ func (c *recordsCase) upsertLosesARace() {
 	if v := await(c, overtaken("a", c.definition)); v.Number != 2 {
 		c.Errorf("the loser got %+v", v)
 	}
-	c.wantStored("a", 2, `{"Number":2}`)
+	c.wantStored("a", `{"Number":2}`)
 	wantErr(c, overtaken("b", "another"), store.ErrNotFound)
-	c.wantStored("b", 1, `{"Number":1}`)
+	c.wantStored("b", `{"Number":1}`)
 }
 
 func (c *recordsCase) invalidUpdatesFailAlone() {
@@ -559,7 +565,7 @@ func (c *recordsCase) invalidUpdatesFailAlone() {
 		wantErr(c, f, store.ErrInvalid)
 	}
 	await(c, valid)
-	c.wantStored("a", 1, `{"Number":1}`)
+	c.wantStored("a", `{"Number":1}`)
 }
 
 func (c *recordsCase) anotherDefinitionIsLeftAlone() {
@@ -572,7 +578,7 @@ func (c *recordsCase) anotherDefinitionIsLeftAlone() {
 	wantErr(c, c.invoices.Load(ctx, id), store.ErrNotFound)
 	wantErr(c, c.invoices.Update(ctx, id, mustNotRun), store.ErrNotFound)
 	wantErr(c, c.invoices.Upsert(ctx, id, mustNotRun), store.ErrNotFound)
-	wantErr(c, c.invoices.Save(ctx, Record[invoice]{ID: id}), store.ErrConflict)
+	wantErr(c, c.invoices.Save(ctx, Record[invoice]{ID: id}), store.ErrInvalid)
 	foreign := await(c, RecordsOf[invoice](c.s, "another").Load(ctx, id))
 	wantErr(c, c.invoices.Save(ctx, foreign), store.ErrInvalid)
 	checkErr(c, c.invoices.Delete(ctx, foreign), store.ErrInvalid)
@@ -586,7 +592,7 @@ func (c *recordsCase) anotherDefinitionIsLeftAlone() {
 	wantErr(c, unnamed.Save(ctx, Record[invoice]{}), store.ErrInvalid)
 	wantErr(c, unnamed.Update(ctx, id, mustNotRun), store.ErrInvalid)
 	wantErr(c, unnamed.List(ctx, store.ListQuery{}), store.ErrInvalid)
-	c.wantStored("a", 1, `{"Number":5}`)
+	c.wantStored("a", `{"Number":5}`)
 }
 
 // explosive panics when it encodes or decodes the text "boom".
@@ -645,7 +651,7 @@ func (c *recordsCase) panicsFailTheirOwnCall() {
 	wantPanic(wantErr(c, parcels.Update(ctx, c.id("bad"), fill("tea"))), "decoding")
 	wantPanic(wantErr(c, parcels.Save(ctx, Record[parcel]{Value: parcel{"boom"}})), "encoding")
 	wantPanic(errOf(parcels.NewCommit(Record[parcel]{Value: parcel{"boom"}})), "encoding")
-	c.wantStored("good", 2, `{"Content":"milk"}`)
+	c.wantStored("good", `{"Content":"milk"}`)
 }
 
 func (c *recordsCase) resultsShareNoMemory() {
@@ -654,7 +660,7 @@ func (c *recordsCase) resultsShareNoMemory() {
 	saved := c.invoices.Save(ctx, Record[invoice]{ID: id, Value: invoice{Taxes: taxes}})
 	taxes["vat"] = 7
 	await(c, saved)
-	c.wantStored("a", 1, `{"Number":0,"Taxes":{"vat":19}}`)
+	c.wantStored("a", `{"Number":0,"Taxes":{"vat":19}}`)
 
 	release := c.holdReads()
 	var loads []*Future[Record[invoice]]
@@ -694,5 +700,5 @@ func (c *recordsCase) mapsAndObjectsAreValues() {
 	await(c, RecordsOf[store.Object](c.s, c.definition).Update(ctx, c.id("a"), func(o *store.Object, _ *store.Commit) error {
 		return o.Set("small", 2)
 	}))
-	c.wantStored("a", 3, `{"big":9007199254740993,"small":2}`)
+	c.wantStored("a", `{"big":9007199254740993,"small":2}`)
 }

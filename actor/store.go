@@ -25,6 +25,7 @@ type core struct {
 	st        *store.Store
 	ownsStore bool // Open opened st
 	commits   *writeQueue[*store.Write]
+	deletes   *writeQueue[*store.Write]
 	loads     readQueueAPI[*store.Read]
 	scans     readQueueAPI[*scan]
 	updates   *updater
@@ -32,11 +33,12 @@ type core struct {
 
 	batchesLists bool // see database
 
-	mailbox     chan *Request
-	mailboxDone chan struct{}
-	closing     chan struct{}
-	closeOnce   sync.Once
-	isClosed    atomic.Bool
+	mailbox          chan *Request
+	mailboxDone      chan struct{}
+	hasMailedCommits atomic.Bool // a commit has been prepared for the mailbox
+	closing          chan struct{}
+	closeOnce        sync.Once
+	isClosed         atomic.Bool
 }
 
 // Open connects to a database, creates any missing parts of the schema, and returns an asynchronous store.
@@ -89,6 +91,9 @@ func start(st *store.Store, o *options) (*Store, error) {
 	c.batchesLists = databaseOf(st).batchesLists
 	var err error
 	if c.commits, err = newCommits(st, o, &c.watchers); err != nil {
+		return nil, err
+	}
+	if c.deletes, err = newDeletes(st, o, c.commits.failures); err != nil {
 		return nil, err
 	}
 	if c.loads, err = newLoads(st, o); err != nil {

@@ -18,18 +18,13 @@ type UpdateFuture = Future[store.Committed]
 // execution first, Update calls fn again with the new state, until the store's time limit passes. Like
 // [Store.Commit], Update blocks only while the queue is full, and ctx cannot cancel an accepted update.
 //
-// Updates of one execution run one at a time, and each sees the changes of the previous ones. Updates that
-// are queued together are stored as one commit, with one new version. If an update marks an event as processed or
-// adds a trace step, later updates go into the next commit. If an update fires a timer that no longer exists, the
-// update fails with [store.ErrGone].
+// An update follows the writes to its execution that this store has already accepted, even if nobody has awaited them.
+// Updates of one execution run one at a time. Each sees the state and the version that the previous one left, and its
+// future resolves to its own. Updates that are queued together are stored in one commit, unless one of them marks an
+// event as processed or adds a trace step.
 //
-// Because updates share a commit, two uses of Update give wrong results without an error:
-//
-//   - The future's result describes the shared commit, so its Execution includes the changes of later updates. Callers
-//     that each increment a counter can all read the same number from it. Use [Records.Update], which resolves to the
-//     value that the caller's own function left.
-//   - All functions of a shared commit see the same c.Execution.Version, so a check of that version, as for HTTP's
-//     If-Match, can pass for several callers. Use [Records.Save] or [Store.Save], of which only one succeeds per version.
+// An update fails with [store.ErrGone], and changes nothing, if its [store.Commit.ProcessedEvent] is already recorded, or
+// if it fires a timer that no longer exists.
 //
 // Writers take turns on a busy execution. A store whose commits to an execution have met only conflicts for half a
 // second asks for a turn. Until it has succeeded, or has stopped trying for three seconds, Update pauses on that
@@ -61,15 +56,16 @@ func (c *core) newUpdate(ctx context.Context, id string, fn func(*store.Commit) 
 // update is one call of Update.
 type update struct {
 	UpdateFuture
-	updater  *updater
-	id       string
-	fn       func(*store.Commit) error
-	creates  bool              // If the execution does not exist, fn gets a commit without one, and supplies it.
-	ctx      context.Context   // After Update has returned, only the failure callback gets it.
-	lifetime overload.Lifetime // of ctx
-	admitted time.Time
-	timer    *time.Timer // for the time limit: see update_limit.go
-	conflict error       // the latest conflict; written only while the update is not queued
+	updater   *updater
+	id        string
+	fn        func(*store.Commit) error
+	creates   bool              // If the execution does not exist, fn gets a commit without one, and supplies it.
+	ctx       context.Context   // After Update has returned, only the failure callback gets it.
+	lifetime  overload.Lifetime // of ctx
+	admitted  time.Time
+	timer     *time.Timer // for the time limit: see update_limit.go
+	conflict  error       // the latest conflict; written only while the update is not queued
+	isSuspect bool        // It may have caused a shared commit to fail, and so gets a commit of its own.
 
 	// guarded by updater.mu
 	firstConflict time.Time // zero if there was none

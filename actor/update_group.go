@@ -9,9 +9,11 @@ import (
 )
 
 // A group is full at maxGroup updates, or when its updates with effects, such as events and timers, reach maxGroupBytes.
+// maxStateBytes bounds the states that it keeps in memory, one for each update's result.
 const (
 	maxGroup      = 1000
 	maxGroupBytes = 1 << 20
+	maxStateBytes = 64 << 20
 )
 
 // group is a series of updates that are stored as one commit.
@@ -19,46 +21,40 @@ type group struct {
 	results []updateResult
 	changes int // how many of the updates neither skipped nor failed
 	commit  store.Commit
-	write   *store.Write // the last change, already encoded; it is sent if it is the only change
+	state   *store.Execution // what the last change has left
+	write   *store.Write     // the last change, already encoded; it is sent if it is the only change
+
+	effectBytes, stateBytes int
 }
 
 // updateResult is the result of calling one update's function.
 type updateResult struct {
-	u                     *update
-	err                   error // set if the update skipped or failed, and so changes nothing
-	outboxEntries, spawns int   // how many outbox entries and spawns the update has added
+	u     *update
+	err   error            // set if the update skipped or failed, and so changes nothing
+	state *store.Execution // what a change has left, at its own version
+
+	fires                 []store.Timer
+	consumes              bool // the change handles an event or a timer, and fails if that is gone
+	outboxEntries, spawns int  // how many outbox entries and spawns the update has added
 }
 
 // buildGroup forms the next group. It calls the queued functions in order, each on the state that the previous one left,
 // and merges their commits.
 func (o *owner) buildGroup() {
-	g := &group{}
+	g := &group{state: o.state}
 	o.group = g
-	size, bytes := maxGroup, 0
-	if o.unbatched > 0 {
-		o.unbatched--
-		size = 1
-	}
-	state := o.state
-	for len(g.results) < size && bytes < maxGroupBytes {
+	for !g.isFull() {
 		u := o.next(o.lastAdmitted())
 		if u == nil {
 			return
 		}
-		c := &store.Commit{}
-		if state != noExecution {
-			c.Execution = state.Clone()
-		} else if !u.creates {
-			g.results = append(g.results, updateResult{u: u, err: &store.NotFoundError{ID: o.id}})
-			continue
+		if u.isSuspect && g.changes > 0 {
+			o.requeue([]*update{u})
+			return
 		}
-		var w *store.Write
-		err := o.call(u, c)
-		if err == nil {
-			w, err = o.prepare(c)
-		}
+		c, w, err := o.change(u, g.state)
 		if err != nil {
-			g.results = append(g.results, updateResult{u: u, err: err})
+			g.results = append(g.results, updateResult{u: u, err: err, fires: c.Fires})
 			continue
 		}
 		groupTouchesTimers := len(g.commit.Fires)+len(g.commit.Timers) > 0
@@ -67,19 +63,59 @@ func (o *owner) buildGroup() {
 			o.requeue([]*update{u})
 			return
 		}
-		g.results = append(g.results, updateResult{u: u, outboxEntries: len(c.Emits), spawns: len(c.Spawns)})
-		g.changes++
-		g.write, state = w, c.Execution
-		g.commit.Join(c)
-		if c.ProcessedEvent != "" || c.Trace != nil || hidden.Of(o.updater.core.st).HasEarlierJob(c) {
-			return // A commit has room for only one of each.
-		}
-		// Only the last state is stored, so an update without side effects does not make the commit larger.
-		hasSideEffects := len(c.Emits)+len(c.Timers)+len(c.Spawns)+len(c.Sends)+len(c.Children)+len(c.Replies) > 0
-		if hasSideEffects {
-			bytes += w.Size()
+		g.add(u, c, w)
+		// A commit has room for only one of each.
+		isLast := c.ProcessedEvent != "" || c.Trace != nil || hidden.Of(o.updater.core.st).HasEarlierJob(c)
+		if isLast || u.isSuspect {
+			return
 		}
 	}
+}
+
+func (g *group) isFull() bool {
+	return len(g.results) >= maxGroup || g.effectBytes >= maxGroupBytes || g.stateBytes >= maxStateBytes
+}
+
+// add merges the change of u into the group. w is the encoded form of c.
+func (g *group) add(u *update, c *store.Commit, w *store.Write) {
+	g.state = w.Next()
+	consumes := len(c.Fires)+len(c.Takes) > 0 || c.ProcessedEvent != ""
+	g.results = append(g.results, updateResult{u: u, state: g.state, consumes: consumes, outboxEntries: len(c.Emits), spawns: len(c.Spawns)})
+	g.changes++
+	g.write = w
+	g.commit.Join(c)
+	g.stateBytes += w.Size()
+	// Only the last state is stored, so an update without side effects does not make the commit larger.
+	hasSideEffects := len(c.Emits)+len(c.Timers)+len(c.Spawns)+len(c.Sends)+len(c.Children)+len(c.Replies) > 0
+	if hasSideEffects {
+		g.effectBytes += w.Size()
+	}
+}
+
+// change calls the function of u on a copy of state. It validates the commit before that is merged, so that an invalid
+// update does not fail its group. The commit is never nil.
+func (o *owner) change(u *update, state *store.Execution) (*store.Commit, *store.Write, error) {
+	c := &store.Commit{}
+	if state != noExecution {
+		c.Execution = state.Clone()
+	} else if !u.creates {
+		return c, nil, &store.NotFoundError{ID: o.id}
+	}
+	if err := o.call(u, c); err != nil {
+		return c, nil, err
+	}
+	w, err := o.prepare(c)
+	if err == nil && (c.Execution.ID != o.id || c.Execution.Version != state.Version) {
+		err = &store.InvalidError{Field: "Execution", Reason: "must keep its ID and Version in the function passed to Update"}
+	}
+	return c, w, err
+}
+
+// prepare encodes the commit of an update or of a group.
+func (o *owner) prepare(c *store.Commit) (*store.Write, error) {
+	hidden.Of(c).RefusesRepeat = true
+	hidden.Of(c).ReloadsAfterConflict = true
+	return o.updater.core.st.PrepareCommit(c)
 }
 
 // call runs the function of u, and converts a panic into an error.
@@ -108,28 +144,32 @@ func (o *owner) restartAfterGoexit() {
 	o.updater.owners.Go(o.run)
 }
 
-// prepare validates one update's commit before it is merged, so that an invalid update does not fail its group.
-func (o *owner) prepare(c *store.Commit) (*store.Write, error) {
-	w, err := o.updater.core.st.PrepareCommit(c)
-	if err != nil {
-		return nil, err
-	}
-	if c.Execution.ID != o.id || c.Execution.Version != o.state.Version {
-		return nil, &store.InvalidError{Field: "Execution", Reason: "must keep its ID and Version in the function passed to Update"}
-	}
-	return w, nil
-}
-
-// finish resolves the update with the group's commit, or with its own error.
-func (r updateResult) finish(done store.Committed) {
+// finish resolves an update with its part of the group's commit, or with its own error.
+func (o *owner) finish(r updateResult, done store.Committed) {
 	switch {
 	case r.err == nil:
+		if r.state.Version != done.Version { // Later updates have replaced its state.
+			done.Version = r.state.Version
+			*hidden.Of(&done) = r.state
+		}
 		r.u.finish(done, nil)
 	case errors.Is(r.err, store.ErrSkip):
-		r.u.finish(store.Committed{}, nil)
+		r.u.finish(store.Committed{}, o.deleteTimers(r.u, r.fires))
 	default:
 		r.u.finish(store.Committed{}, r.err)
 	}
+}
+
+// errorFor returns the error of the group's commit for one of its changes. If the outcome is unknown, settling it must
+// give that change's own state too.
+func (g *group) errorFor(r updateResult, err error) error {
+	unknown, isUnknown := errors.AsType[*store.UnknownError](err)
+	if !isUnknown || r.state == g.state {
+		return err
+	}
+	own := *unknown
+	*hidden.Of(&own) = r.state
+	return &own
 }
 
 // takeSeqs removes the first n sequence numbers from r and returns them.

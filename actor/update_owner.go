@@ -13,8 +13,9 @@ import (
 
 // Concurrent updates of one execution would conflict with each other, so one goroutine, the owner, runs them all. It
 // loads the execution once, and calls each queued function on a copy of the previous function's result. A function
-// that fails therefore changes nothing. The changes of such a group are sent as one commit, and the next group builds
-// on that commit without another load. update_turns.go explains how other processes get their turn.
+// that fails therefore changes nothing. The changes of such a group are sent as one commit, which raises the version by
+// their number, so that no two states have the same version. The next group builds on that commit without another load.
+// update_turns.go explains how other processes get their turn.
 //
 // A function that skips or fails may have seen a state that is older than its call of Update. Its result counts only
 // if the state was read after that call, or if the group's commit succeeds, which proves that the state was current.
@@ -32,11 +33,10 @@ type owner struct {
 	pauseEnds  time.Time // when the latest pause for rivals ends
 	pauseTimer *time.Timer
 
-	state     *store.Execution // what the next group builds on, or nil if it must be loaded
-	asOf      int              // the number of the last update admitted before state was read or committed
-	group     *group
-	calling   *update // the update whose function is running
-	unbatched int     // how many of the next updates get a commit of their own
+	state   *store.Execution // what the next group builds on, or nil if it must be loaded
+	asOf    int              // the number of the last update admitted before state was read or committed
+	group   *group
+	calling *update // the update whose function is running
 
 	streak     streak
 	backlogEnd int // the number of the last update admitted before the latest conflict
@@ -82,7 +82,7 @@ func (o *owner) finishUnchanged() {
 		if r.u.number > o.asOf {
 			stale = append(stale, r)
 		} else {
-			r.finish(store.Committed{})
+			o.finish(r, store.Committed{})
 		}
 	}
 	o.group.results = stale
@@ -104,7 +104,7 @@ func (o *owner) commit() {
 		for _, r := range g.results { // Skipped and failed updates count too, because they saw the current state.
 			done.Outbox = takeSeqs(&outbox, r.outboxEntries)
 			done.Spawns = takeSeqs(&spawns, r.spawns)
-			r.finish(done)
+			o.finish(r, done)
 		}
 		o.pauseForRivals()
 	case errors.Is(err, store.ErrConflict) && !errors.Is(err, store.ErrGone):
@@ -113,7 +113,10 @@ func (o *owner) commit() {
 		o.retryGroup(err)
 		retry.Sleep(o.updater.ctx, o.backoff.NextBackOff())
 	case g.changes > 1 && mayBeCausedByChange(err):
-		o.unbatched = len(g.results) // Either one update is at fault, or the group is too large.
+		// Either one update is at fault, or the group is too large.
+		for _, r := range g.results {
+			r.u.isSuspect = r.consumes || !errors.Is(err, store.ErrGone)
+		}
 		o.retryGroup(nil)
 	default:
 		// Skipped and failed updates run again, because they may have seen changes that were not stored.
@@ -122,7 +125,7 @@ func (o *owner) commit() {
 			if r.err != nil {
 				unchanged = append(unchanged, r)
 			} else {
-				r.u.finish(store.Committed{}, err)
+				r.u.finish(store.Committed{}, g.errorFor(r, err))
 			}
 		}
 		g.results = unchanged

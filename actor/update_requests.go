@@ -14,6 +14,7 @@ import (
 // were admitted before the load began.
 func (o *owner) load() bool {
 	asOf := o.lastAdmitted()
+	o.awaitEarlierWrites()
 	c := o.updater.core
 	value, err := c.st.PrepareLoad(o.id)
 	if err == nil {
@@ -36,38 +37,79 @@ func (o *owner) load() bool {
 	return true
 }
 
+// awaitEarlierWrites waits for the execution's pending writes, which a load would overtake.
+func (o *owner) awaitEarlierWrites() {
+	c, ctx := o.updater.core, o.updater.ctx
+	c.awaitMailbox(ctx)
+	for _, w := range c.commits.internals.Pending(o.id) {
+		o.beginRequest(func() time.Time { return c.commits.internals.MovedAt(&w.ticket) })
+		select {
+		case <-w.future.Done():
+		case <-ctx.Done():
+		}
+		o.endRequest(false /* hasCommitted */)
+	}
+}
+
 // send commits a group's changes, and waits for the result.
 func (o *owner) send(g *group) (store.Committed, error) {
 	c, w := o.updater.core, g.write
 	if g.changes > 1 {
+		hidden.Of(&g.commit).SeriesBase = o.state
 		var err error
-		if w, err = c.st.PrepareCommit(&g.commit); err != nil {
+		if w, err = o.prepare(&g.commit); err != nil {
 			return store.Committed{}, err
 		}
 	}
 	*hidden.Of(w) = o.updater.requester
-	f := &groupCommit{CommitFuture: c.newCommit(o.updater.ctx, w)}
-	for _, r := range g.results {
-		f.callers = append(f.callers, &r.u.lifetime)
+	callers := make([]*overload.Lifetime, len(g.results))
+	for i, r := range g.results {
+		callers[i] = &r.u.lifetime
 	}
-	f.write.ctx, f.write.future = nil, f
-	o.beginRequest(func() time.Time { return c.commits.internals.MovedAt(&f.write.ticket) })
-	f.write.submit(o.updater.ctx, false /* try */)
+	f := c.newCommit(o.updater.ctx, w)
+	o.submitFor(callers, &f.write)
 	done, err := f.Await(context.Background())
 	o.endRequest(err == nil)
 	return done, err
 }
 
-// groupCommit is the [proxy] for the updates that share a commit. Each of them reports its own failure.
-type groupCommit struct {
-	*CommitFuture
+// deleteTimers removes the timers that the function of u has handled without a change.
+func (o *owner) deleteTimers(u *update, timers []store.Timer) error {
+	c := o.updater.core
+	for _, t := range timers {
+		w, err := c.st.PrepareDeleteTimer(t)
+		if err != nil {
+			return err
+		}
+		f := c.newDoneFuture(o.updater.ctx, "delete timer", w)
+		o.submitFor([]*overload.Lifetime{&u.lifetime}, &f.write)
+		_, err = f.Await(context.Background())
+		o.endRequest(false /* hasCommitted */)
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// submitFor queues a write on behalf of some updates' callers. endRequest must follow.
+func (o *owner) submitFor(callers []*overload.Lifetime, w *pendingWrite[*store.Write]) {
+	w.ctx = nil
+	w.future = &updatesProxy{w.future, callers}
+	o.beginRequest(func() time.Time { return w.queue.internals.MovedAt(&w.ticket) })
+	w.submit(o.updater.ctx, false /* try */)
+}
+
+// updatesProxy is the [proxy] for the updates that share a write. Each of them reports its own failure.
+type updatesProxy struct {
+	resolver
 	callers []*overload.Lifetime
 }
 
-// caller combines the group's callers into one that waits for as long as any of them does.
-func (f *groupCommit) caller() overload.Caller {
+// caller combines the callers into one that waits for as long as any of them does.
+func (p *updatesProxy) caller() overload.Caller {
 	var longest overload.Caller
-	for _, lifetime := range f.callers {
+	for _, lifetime := range p.callers {
 		longest = longest.Or(lifetime.Caller())
 	}
 	return longest

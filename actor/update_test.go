@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"log/slog"
 	"runtime"
+	"slices"
 	"sync"
 	"sync/atomic"
 	"testing"
@@ -55,7 +56,7 @@ func newCluster(t *testing.T, opts ...rqlitetest.Option) (*rqlitetest.Cluster, f
 	}
 }
 
-// Updates that wait together land together, in order, and share a version.
+// Updates that wait together land together, in order, each with its own version.
 func TestUpdatesLandTogether(t *testing.T) {
 	faketime.Test(t, func(t *testing.T) {
 		f := newFake(t)
@@ -75,7 +76,7 @@ func TestUpdatesLandTogether(t *testing.T) {
 		synctest.Wait()
 		g.open()
 		for i, u := range updates {
-			if done := await(t, u); done.Version != 2 || order[i] != i {
+			if done := await(t, u); done.Version != int64(2+i) || order[i] != i {
 				t.Fatalf("update %d: version %d, ran as number %d", i, done.Version, order[i])
 			}
 		}
@@ -153,7 +154,7 @@ func TestUpdatesMergeTheirSideWrites(t *testing.T) {
 	}
 	close(unblock)
 	await(t, first)
-	wantVersion := []int64{2, 2, 2, 2, 2, 3, 4, 4, 4, 5, 5, 5}
+	beginsCommit := []int{5, 6, 9}
 	outbox := make(map[int64]string)
 	for _, e := range await(t, s.PendingOutbox(t.Context(), store.OutboxQuery{Limit: 100})) {
 		outbox[e.Seq] = e.Event.Kind
@@ -161,7 +162,8 @@ func TestUpdatesMergeTheirSideWrites(t *testing.T) {
 	_ = outbox
 	for i, u := range updates {
 		done := await(t, u)
-		if done.Version != wantVersion[i] || done.Outbox.Len != i%3 || done.Spawns.Len != i%3 {
+		sharesCommit := i == 0 || done.Token == await(t, updates[i-1]).Token
+		if sharesCommit == slices.Contains(beginsCommit, i) || done.Version != int64(3+i) || done.Outbox.Len != i%3 || done.Spawns.Len != i%3 {
 			t.Errorf("update %d: %+v", i, done)
 		}
 	}
@@ -584,13 +586,12 @@ func TestASettledUpdateIsNotToldTheNumbersOfOthers(t *testing.T) {
 			}
 		}
 		f.setScript(nil)
-		var unknown *store.UnknownError
-		_, err := updates[1].Await(t.Context())
-		if !errors.As(err, &unknown) {
-			t.Fatalf("%T", err)
-		}
-		if done := await(t, s.Settle(t.Context(), unknown)); done.Version != 2 || done.Outbox.Len != 0 {
-			t.Errorf("settled as %+v", done)
+		for i, u := range updates {
+			unknown, _ := errors.AsType[*store.UnknownError](errOf(u.Await(t.Context())))
+			done := await(t, s.Settle(t.Context(), unknown))
+			if done.Version != int64(2+i) || done.Execution().Context.Raw() != fmt.Sprintf(`{"n":%d}`, 1+i) || done.Outbox.Len != 0 {
+				t.Errorf("update %d was settled as %+v", i, done)
+			}
 		}
 		wantCount(t, s, "a", 2)
 		mustClose(t, s)
@@ -621,7 +622,7 @@ func TestUpdatesThatLandTogetherKeepEverything(t *testing.T) {
 		}
 		synctest.Wait()
 		close(both)
-		if done, err := AwaitAll(t.Context(), updates...); err != nil || done[0].Version != done[1].Version {
+		if done, err := AwaitAll(t.Context(), updates...); err != nil || done[0].Token != done[1].Token {
 			t.Fatalf("%+v, %v: they did not land together", done, err)
 		}
 		sent := await(t, s.Inbox(t.Context(), store.InboxQuery{Until: time.Now().Add(2 * time.Hour)}))

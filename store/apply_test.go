@@ -210,7 +210,7 @@ func TestApplyKeepsInMindWhatWasSentBefore(t *testing.T) {
 		}, nil, ErrConflict},
 		{"nothing is there", fakeRefusal(engine.ErrUnauthorized), func(*Write) []engine.Value { return nil }, nil, ErrOutcomeUnknown},
 		{"it has moved on", fakeRefusal(engine.ErrUnauthorized), func(*Write) []engine.Value {
-			return []engine.Value{engine.Text("a"), engine.Int(3), engine.Text("another"), engine.Text("")}
+			return []engine.Value{engine.Text("a"), engine.Int(3), engine.Text("another"), engine.Text("a third")}
 		}, nil, ErrOutcomeUnknown},
 		{"it cannot be read", fakeRefusal(engine.ErrUnauthorized), nil, fakeRefusal(engine.ErrUnauthorized), ErrOutcomeUnknown},
 		{"its version is no number", fakeRefusal(engine.ErrUnauthorized), func(*Write) []engine.Value {
@@ -273,7 +273,7 @@ func TestApplyLooksIntoARefusalAfterABatchWasUndone(t *testing.T) {
 				var row []engine.Value
 				if want == nil {
 					for _, w := range writes {
-						row = append(row, engine.Text(w.Key()), engine.Int(1), engine.Text(w.encoded.Token), engine.Text(""), engine.Int(0))
+						row = append(row, engine.Text(w.Key()), engine.Int(1), engine.Text(w.encoded.Token), engine.Text(""), engine.Int(0), engine.Text(""))
 					}
 				}
 				return rowsOf(lookColumns, row...), nil

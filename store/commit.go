@@ -15,7 +15,7 @@ import (
 //
 // A commit succeeds if the stored execution still has the version that was loaded. With version 0,
 // it succeeds if the id does not exist yet. Otherwise it writes nothing, and fails with
-// [ErrConflict].
+// [ErrConflict]. If it tries to create an id that another definition has, it fails with [ErrInvalid].
 //
 // Committing does not modify the Execution, not even its Version, so committing the same value
 // twice causes a conflict. Build the next commit on [Committed.Execution], or, with the
@@ -28,10 +28,12 @@ type Commit struct {
 	// Emits are messages to append to the outbox, in order.
 	Emits []Emit
 
-	// ProcessedEvent, if set, is the id of an event to record as handled, for deduplication. The
-	// commit succeeds even if the id is already recorded. To handle an event only once, load with
-	// [Store.LoadForEvent] and skip the event if Processed is true. The version check then prevents
-	// two workers from both committing it.
+	// ProcessedEvent, if set, is the id of an event to record as handled, for deduplication. In
+	// [Store.Update], an id that is already recorded fails the update with [ErrGone].
+	//
+	// A commit that you send yourself succeeds even then. Load its execution with [Store.LoadForEvent],
+	// and skip the event if Processed is true. The version check then prevents two workers from both
+	// committing it.
 	ProcessedEvent string
 
 	// Fires are timers from [Store.DueTimers] that this commit handles and removes. The commit
@@ -163,6 +165,7 @@ func (c *Commit) Join(next *Commit) {
 	c.Children = append(c.Children, next.Children...)
 	j, more := hidden.Of(&c.journal), hidden.Of(&next.journal)
 	j.journalRows, j.requiredEvents = append(j.journalRows, more.journalRows...), append(j.requiredEvents, more.requiredEvents...)
+	j.FirstVersion = cmp.Or(j.FirstVersion, more.FirstVersion)
 	c.earlierJob = cmp.Or(next.earlierJob, c.earlierJob)
 	c.statements = append(c.statements, next.statements...)
 }

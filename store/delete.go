@@ -1,17 +1,14 @@
 package store
 
 import (
-	"cmp"
 	"context"
 	"errors"
-	"fmt"
-	"slices"
-	"time"
 
+	"github.com/quorate/quorate/internal/base/clock"
 	"github.com/quorate/quorate/internal/base/enginectx"
 	"github.com/quorate/quorate/internal/base/failure"
-	"github.com/quorate/quorate/internal/base/retry"
 	"github.com/quorate/quorate/internal/sql/cleanup"
+	"github.com/quorate/quorate/internal/sql/plan"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -21,173 +18,170 @@ import (
 // existing children and everything that the execution has sent: outbox entries, events for other
 // executions, and messages published through package fleet.
 //
-// If the execution has changed since e was loaded, Delete removes nothing and returns a
-// [*ConflictError]. To delete a row that cannot be loaded, pass an Execution with only ID and
-// Version set. A loop of Load and Delete asks busy writers for a turn, as [Store.Update] describes.
+// Delete succeeds only if this call has removed the execution. If the execution is missing, it fails
+// with [ErrNotFound], so only one of several callers can redeem a one-time token. If the execution has
+// changed since e was loaded, Delete removes nothing and returns a [*ConflictError]. A later commit
+// that is based on the deleted execution conflicts too.
 //
-// A later commit that is based on the deleted execution fails with a conflict. However, if the
-// commit that created the execution had an unknown outcome, resending that commit with
-// [Store.Settle] may create the execution again.
+// To delete a row that cannot be loaded, pass an Execution with only ID and Version set. A loop of
+// Load and Delete asks busy writers for a turn, as [Store.Update] describes.
 //
-// Deleting a missing execution succeeds, so Delete is safe to retry. It can fail with [ErrInvalid],
-// [ErrConflict], [ErrRolledBack], [ErrOutcomeUnknown], [ErrUnavailable], [ErrClosed], an
-// [engine.StatementError] or the context's error.
-func (s *Store) Delete(ctx context.Context, e *Execution) error { return s.delete(ctx, e, false) }
-
-func (s *Store) delete(ctx context.Context, e *Execution, sparesFailedJobs bool) error {
-	if e == nil {
-		return &InvalidError{Field: "Execution", Reason: "is nil"}
-	}
-	if err := s.limits.name("Execution.ID", e.ID); err != nil {
-		return err
-	}
-	if e.Version < 1 {
-		return &InvalidError{Field: "Execution.Version", Reason: "is less than 1"}
-	}
-	gone, err := cleanup.Delete(ctx, s.tables(), victimOf(e, sparesFailedJobs))
+// After a lost response, Delete repeats its request until it knows the outcome, as [Store.Commit]
+// does. It can also fail with [ErrInvalid], [ErrRolledBack], [ErrOutcomeUnknown], [ErrUnavailable],
+// [ErrClosed], an [engine.StatementError] or the context's error.
+func (s *Store) Delete(ctx context.Context, e *Execution) error {
+	w, err := s.prepareDelete(ctx, e, false /* sparesFailedJobs */)
 	if err != nil {
 		return err
 	}
-	if gone {
-		s.requester.Won(e.ID)
-		return nil
-	}
-	rows, err := s.readBack(ctx, []string{e.ID})
-	if err != nil {
-		return fmt.Errorf("delete execution %q: %w", e.ID, err)
-	}
-	row, there := rows[e.ID]
-	switch {
-	case !there:
-		return nil
-	case row.rollback != nil:
-		return row.rollback
-	case row.version > e.Version:
-		s.requester.Lost(e.ID, e.Version)
-	}
-	return &ConflictError{ID: e.ID, Expected: e.Version, Found: row.version, token: row.token}
+	return s.applyOne(ctx, w)
 }
 
-// Purge deletes the finished executions that q selects, oldest first, and returns how many it
-// deleted. q.FinishedBefore is required. One call deletes at most q.Limit executions, 100 by
-// default, so repeat it until it returns 0:
-//
-//	old := store.ListQuery{DefinitionID: "order", Status: []store.Status{store.StatusDone}, FinishedBefore: time.Now().AddDate(0, 0, -30)}
-//	for {
-//		if n, err := st.Purge(ctx, old, 0); n == 0 {
-//			return err
-//		}
-//	}
-//
-// To avoid delaying commits, Purge uses small transactions and pauses after each. share is the
-// fraction of time for which it may keep the database busy, at most 1. Zero means 0.1. Each call
-// scans the due events of the affected definitions, so use a large Limit if they have a large
-// backlog.
-//
-// Purge deletes the same data as [Store.Delete], but keeps:
-//
-//   - executions whose finish time is unknown;
-//   - executions with a cancellation request that is parked (has become a dead letter);
-//   - executions with a waiting event that may restart them, for example under fleet.WithReuse;
-//   - parked events, because they await an operator's decision (parked timers are deleted);
-//   - unexpired replies (see [Reply]) and deduplication keys (see [Store.PrepareSendOnce]), because
-//     senders may still retry;
-//   - the records of failed jobs that ran earlier under the same id, unless q also selects
-//     [StatusFailed].
-//
-// If the database refuses to delete one execution, Purge still deletes and counts the others, and
-// the error names that execution. Other errors are the same as for [Store.Delete].
-func (s *Store) Purge(ctx context.Context, q ListQuery, share float64) (int, error) {
-	if q.FinishedBefore.IsZero() {
-		return 0, &InvalidError{Field: "FinishedBefore", Reason: "is the zero time"}
+func (s *Store) prepareDelete(ctx context.Context, e *Execution, sparesFailedJobs bool) (*Write, error) {
+	if e == nil {
+		return nil, &InvalidError{Field: "Execution", Reason: "is nil"}
 	}
-	if !(share >= 0 && share <= 1) {
-		return 0, &InvalidError{Field: "share", Reason: "is not within 0 to 1"}
+	if err := s.limits.name("Execution.ID", e.ID); err != nil {
+		return nil, err
 	}
-	share = cmp.Or(share, 0.1)
-	sparesFailedJobs := q.Status != nil && !slices.Contains(q.Status, StatusFailed)
-	var refused []error
-	for {
-		page, err := s.list(ctx, q)
+	if e.Version < 1 {
+		return nil, &InvalidError{Field: "Execution.Version", Reason: "is less than 1"}
+	}
+	victim := victimOf(e, sparesFailedJobs)
+	if !e.base.known() {
+		// Without the row's token, a repeated request could remove the id's next execution.
+		rows, err := s.readBack(ctx, []string{e.ID})
 		if err != nil {
-			return 0, errors.Join(append(refused, err)...)
+			return nil, deletionNotApplied(err)
 		}
-		victims := make([]*cleanup.Victim, len(page.Items))
-		for i, it := range page.Items {
-			victims[i] = &cleanup.Victim{ID: it.ID, Definition: it.DefinitionID, Version: it.Version, Token: &page.tokens[i], SparesFailedJobs: sparesFailedJobs}
+		row := rows.get(e.ID)
+		if row.version != e.Version {
+			return nil, s.whyNotDeleted(&victim, row)
 		}
-		n, err := s.purger.Purge(ctx, s.tables(), victims, share, func(_ *cleanup.Victim, err error) { refused = append(refused, err) })
-		if n > 0 || err != nil || page.Next == "" {
-			return n, errors.Join(append(refused, err)...)
-		}
-		q.Cursor = page.Next // all were refused: what comes behind them?
+		victim.Definition, victim.Token, victim.Created = row.definition, &row.token, row.created
 	}
+	return &Write{encoded: plan.Write{Kind: plan.KindDelete, ID: e.ID}, victim: &victim, size: int32(512 + 16*len(e.ID))}, nil
 }
 
 func victimOf(e *Execution, sparesFailedJobs bool) cleanup.Victim {
-	v := cleanup.Victim{ID: e.ID, Version: e.Version, SparesFailedJobs: sparesFailedJobs}
+	v := cleanup.Victim{ID: e.ID, Definition: e.base.definition, Version: e.Version, Created: e.base.created, SparesFailedJobs: sparesFailedJobs}
 	if e.base.known() {
-		v.Token = &e.base.token
+		v.Token = new(e.base.token)
 	}
 	return v
 }
 
-// tables lets package cleanup send requests as the store does.
-func (s *Store) tables() cleanup.DB {
-	return cleanup.DB{Engine: s.eng, Exec: s.exec, Query: func(ctx context.Context, stmts []engine.Statement) ([]engine.Result, error) {
-		return s.query(ctx, Linearizable, stmts)
-	}}
-}
-
-func (s *Store) choreFailed(err error) {
-	if !errors.Is(err, ErrClosed) {
-		s.log.Warn("quorate: failed to delete expired send tokens and keys; a later cleanup will delete them", "error", err)
+// applyDeletions is [applier.applyTransaction] for a batch of deletions.
+func (a *applier) applyDeletions(batch []*Write) {
+	victims := make([]*cleanup.Victim, len(batch))
+	for i, w := range batch {
+		if w.victim.Receipt == "" {
+			w.victim.Receipt = plan.DeletionToken(w.victim.ID, w.victim.Created, clock.Now(a.s.eng))
+		}
+		victims[i] = w.victim
 	}
-}
-
-// exec runs statements in one transaction, for as long as a call may take.
-func (s *Store) exec(ctx context.Context, stmts []engine.Statement) ([]engine.Result, error) {
-	ctx, cancel := context.WithTimeoutCause(ctx, s.timeLimit, failure.ErrTimeout)
-	defer cancel()
-	results, err := s.observe(true, func() ([]engine.Result, error) { return s.eng.Exec(enginectx.ByIndex.Mark(ctx), stmts) })
-	if err == nil && len(results) != len(stmts) {
-		err = &engine.Error{Op: "exec", Outcome: engine.Applied, Reason: engine.ErrProtocol, Err: errors.New("number of results differs from number of statements")}
-	}
-	return results, err
-}
-
-// oldEvents selects the first rows of the ledgers that meet a condition on their time. It may have a parameter.
-func (s *Store) oldEvents(condition string) string {
-	first := ` FROM processed_events WHERE ` + condition + ` ORDER BY quorate_at LIMIT 200`
-	if s.traits.Dialect == engine.PostgreSQL {
-		// The condition is tested again, since each partition of a table has the same places.
-		return `ctid=ANY(ARRAY(SELECT ctid` + first + `)) AND (` + condition + `) IS TRUE`
-	}
-	return `(execution_id,event_id) IN (SELECT execution_id,event_id` + first + `)`
-}
-
-// ForgetEvents deletes the event ids that [Commit.ProcessedEvent] recorded before the given time,
-// across all executions. A forgotten event takes effect again if it is redelivered, so keep ids for
-// longer than any delivery can take.
-//
-// One call deletes up to 200 ids in a transaction, pauses for nine times as long as that took, and
-// returns the number of rows that it changed. Repeat it until it returns 0. It is safe to retry
-// after any error.
-//
-// Ids that other services recorded have no timestamp. ForgetEvents gives them the current time when
-// it first finds them, and includes them in its count.
-func (s *Store) ForgetEvents(ctx context.Context, before time.Time) (int, error) {
-	began := time.Now()
-	results, err := s.exec(ctx, []engine.Statement{
-		{Name: "forget events", SQL: `DELETE FROM processed_events WHERE ` + s.oldEvents(`quorate_at>0 AND quorate_at<?1`), Args: []engine.Value{engine.Int(bounded(before).UnixMicro())}},
-		{Name: "forget events", SQL: `UPDATE processed_events SET quorate_at=? WHERE ` + s.oldEvents(`quorate_at=0`), Args: []engine.Value{engine.Int(time.Now().UnixMicro())}},
-	})
+	removal, err := cleanup.PlanDeletion(a.ctx, a.s.tables(), victims)
 	if err != nil {
-		return 0, fmt.Errorf("forget events: %w", err)
+		a.handleNotApplied(batch, deletionNotApplied(err))
+		return
 	}
-	n := int(results[0].RowsAffected + results[1].RowsAffected)
-	if n > 0 {
-		retry.Sleep(ctx, 9*time.Since(began))
+	for {
+		results, err := a.s.eng.Exec(enginectx.ByIndex.Mark(a.requestCtx), removal.Statements)
+		if err == nil && len(results) != len(removal.Statements) {
+			err = mismatchedResultsError()
+		}
+		r := response{err: err, reason: a.stage.Explain(a.ctx, err), isExpired: a.isExpired(), canBisect: len(batch) > 1}
+		switch afterResponse(r) {
+		case reportResults:
+			a.reportDeletions(batch, removal.Read(results) == len(batch))
+		case splitHeldUp:
+			a.deferHeldUp(batch, err)
+		case splitInHalves:
+			a.applyHalves(batch)
+		case decideEachWrite:
+			a.handleNotApplied(batch, r.reason)
+		case resendUnchanged:
+			if a.prepareResend(batch, err) {
+				continue
+			}
+		default:
+			markUncertain(batch)
+			a.reportAllUnknown(batch, err)
+		}
+		return
 	}
-	return n, nil
+}
+
+// reportDeletions reports a batch whose request was applied. Unless that request has removed all executions, the
+// stored tokens show which deletions won, in it or in an earlier copy.
+func (a *applier) reportDeletions(batch []*Write, hasRemovedAll bool) {
+	if hasRemovedAll {
+		a.reportDeleted(batch)
+		return
+	}
+	receipts := make([]string, len(batch))
+	for i, w := range batch {
+		receipts[i] = w.victim.Receipt
+	}
+	isStored, err := a.s.findTokens(a.readBackContext(batch), receipts)
+	if err != nil {
+		markUncertain(batch)
+		a.reportAllUnknown(batch, err)
+		return
+	}
+	won, lost := partition(batch, func(w *Write) bool { return isStored[w.victim.Receipt] })
+	a.reportDeleted(won)
+	if len(lost) > 0 {
+		a.reportNotDeleted(lost)
+	}
+}
+
+func (a *applier) reportDeleted(won []*Write) {
+	for _, w := range won {
+		a.s.requester.Won(w.victim.ID)
+		a.report(int(w.index), nil)
+	}
+}
+
+// reportNotDeleted reads why deletions have removed nothing, and reports that.
+func (a *applier) reportNotDeleted(lost []*Write) {
+	ids := make([]string, len(lost))
+	for i, w := range lost {
+		ids[i] = w.victim.ID
+	}
+	rows, err := a.s.readBack(a.ctx, ids)
+	for _, w := range lost {
+		if err != nil {
+			a.report(int(w.index), deletionNotApplied(err))
+		} else {
+			a.report(int(w.index), a.s.whyNotDeleted(w.victim, rows.get(w.victim.ID)))
+		}
+	}
+}
+
+// whyNotDeleted returns the error of a deletion that has found row instead of its victim.
+func (s *Store) whyNotDeleted(v *cleanup.Victim, row versionRow) error {
+	switch {
+	case row.version == NoVersion:
+		return &NotFoundError{ID: v.ID}
+	case row.rollback != nil:
+		return row.rollback
+	case row.version > v.Version:
+		s.requester.Lost(v.ID, v.Version)
+	}
+	return &ConflictError{ID: v.ID, Expected: v.Version, Found: row.version, token: row.token}
+}
+
+// overtakenDeletion is [Write.Overtaken] for two deletions. Of those that have the same victim, only the first can win.
+func (w *Write) overtakenDeletion(earlier *Write, err error) error {
+	isSameVictim := w.victim.Version == earlier.victim.Version && *w.victim.Token == *earlier.victim.Token
+	if isSameVictim && (err == nil || errors.Is(err, ErrNotFound)) {
+		return &NotFoundError{ID: w.victim.ID}
+	}
+	return nil
+}
+
+// deletionNotApplied returns the error of a deletion that has had no effect, and whose read has failed with err.
+func deletionNotApplied(err error) error {
+	return &engine.Error{Op: "delete", Outcome: engine.NotApplied, Err: failure.Why(err)}
 }

@@ -15,11 +15,12 @@ var (
 	// [*ConflictError].
 	ErrConflict = errors.New("conflict")
 	// ErrGone means that the execution is unchanged, but a timer or an inbox event that the commit
-	// handles no longer exists. The commit's error also matches ErrConflict.
+	// handles no longer exists, or that an update's [Commit.ProcessedEvent] is already recorded. The
+	// error also matches ErrConflict.
 	ErrGone = errors.New("already handled, or withdrawn")
 	// ErrNotFound means that the execution does not exist. The error is a [*NotFoundError].
 	ErrNotFound = errors.New("not found")
-	// ErrInvalid means that the input was rejected before anything was sent. The error is an
+	// ErrInvalid means that the input was rejected, and nothing was written. The error is an
 	// [*InvalidError].
 	ErrInvalid = engine.ErrInvalid
 	// ErrTooLarge means that the input exceeds a limit: see [Limits].
@@ -57,15 +58,15 @@ type ConflictError struct {
 	// write version 5 (see [Write.Next]), but another writer stores its own version 5 first.
 	Found int64
 
-	token string // of the row at version Found, if it was read
-	gone  bool
+	token, definition string // of the row at version Found, if it was read
+	gone              bool
 }
 
 // Error describes the conflict.
 func (e *ConflictError) Error() string {
 	switch {
 	case e.gone:
-		return fmt.Sprintf("execution %q: conflict: what the commit handles is not there any more", e.ID)
+		return fmt.Sprintf("execution %q: conflict: the commit's event or timer has already been handled, or was withdrawn", e.ID)
 	case e.Found == NoVersion:
 		return fmt.Sprintf("execution %q: conflict: expected version %d, found none", e.ID, e.Expected)
 	case e.Expected == 0:
@@ -82,6 +83,17 @@ func (e *ConflictError) Is(target error) bool {
 	return target == ErrConflict || e.gone && target == ErrGone
 }
 
+// conflictError returns the error of the commit w, which has lost. A conflict tells the caller of a creation that the
+// record exists, so that error must not stand for an id that another definition has taken.
+func (w *Write) conflictError(conflict *ConflictError) error {
+	isTakenByOther := w.encoded.Base == 0 && conflict.definition != "" && conflict.definition != w.encoded.Definition
+	if !isTakenByOther || w.reloadsAfterConflict {
+		return conflict
+	}
+	const format = "%q is in use by the definition %q, so %q cannot have it; ids must be unique across definitions"
+	return &InvalidError{Field: "Execution.ID", Reason: fmt.Sprintf(format, w.encoded.ID, conflict.definition, w.encoded.Definition)}
+}
+
 // NotFoundError reports that no execution has the given id. It matches [ErrNotFound].
 type NotFoundError struct{ ID string }
 
@@ -91,7 +103,7 @@ func (e *NotFoundError) Error() string { return fmt.Sprintf("execution %q: not f
 // Is reports whether target is ErrNotFound.
 func (e *NotFoundError) Is(target error) bool { return target == ErrNotFound }
 
-// InvalidError describes input that was rejected before anything was sent. It matches [ErrInvalid],
+// InvalidError describes input that was rejected without any effect. It matches [ErrInvalid],
 // and also [ErrTooLarge] if a limit was exceeded.
 type InvalidError = engine.InvalidError
 

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"sync"
 	"testing"
+	"time"
 
 	"github.com/quorate/quorate/store/engine"
 )
@@ -145,12 +146,15 @@ func rowsOf(columns []string, values ...engine.Value) []engine.Result {
 	return []engine.Result{{Columns: columns, Values: values}}
 }
 
-var lookColumns = []string{"id", "version", "token", "before", "created"}
+// fakeTimeBegins is when the tests in fake time prepare their writes.
+var fakeTimeBegins = time.Date(2000, 1, 1, 0, 0, 0, 0, time.UTC)
+
+var lookColumns = []string{"id", "version", "token", "before", "created", "definition"}
 
 // looked answers a look at one execution, which is there unless row is empty.
 func looked(row ...engine.Value) []engine.Result {
 	if len(row) > 0 {
-		row = append(row, engine.Int(0))
+		row = append(row, engine.Int(fakeTimeBegins.UnixMicro()), engine.Text(""))
 	}
 	return rowsOf(lookColumns, row...)
 }

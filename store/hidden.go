@@ -18,6 +18,9 @@ type (
 	inside  = hidden.Field[bridge]       // embedded in Store
 	journal = hidden.Field[journalWrite] // embedded in Commit
 
+	// ownState is embedded in Committed and UnknownError. It is set for an update whose commit also stored later updates.
+	ownState = hidden.Field[*Execution]
+
 	// requester is embedded in Write, and tracks a commit's conflicts. The asynchronous store's Update sets its own.
 	requester = hidden.Field[*rivals.Requester]
 
@@ -70,16 +73,16 @@ func (bridge) DecidedOn(e *InboxEntry, x *Execution) *InboxEntry {
 	return &decided
 }
 
-// Delete is like [Store.Delete], but can keep the id's earlier failed jobs.
-func (b bridge) Delete(ctx context.Context, x *Execution, sparesFailedJobs bool) error {
-	return b.s.delete(ctx, x, sparesFailedJobs)
+// PrepareDelete returns the write of [Store.Delete], which can keep the id's earlier failed jobs. It blocks only if x
+// was not loaded. A batch for [Store.Apply] must not mix such writes with others.
+func (b bridge) PrepareDelete(ctx context.Context, x *Execution, sparesFailedJobs bool) (*Write, error) {
+	return b.s.prepareDelete(ctx, x, sparesFailedJobs)
 }
 
-// DeleteWith is like Delete, but does not search the backlog for due events. It removes those with the given sequence
+// DeleteWith is like [Store.Delete], but does not search the backlog for due events. It removes those with the given sequence
 // numbers instead.
 func (b bridge) DeleteWith(ctx context.Context, x *Execution, events []int64, sparesFailedJobs bool) error {
-	v := victimOf(x, sparesFailedJobs)
-	if gone, err := cleanup.DeleteWith(ctx, b.s.tables(), v, events); gone || err != nil {
+	if gone, err := cleanup.DeleteWith(ctx, b.s.tables(), victimOf(x, sparesFailedJobs), events); gone || err != nil {
 		return err
 	}
 	return &ConflictError{ID: x.ID, Expected: x.Version}
@@ -112,8 +115,19 @@ func (b bridge) WaitingInFront(ctx context.Context, executionID, definitionID st
 	return b.s.waiting(ctx, executionID, []string{definitionID}, 1)
 }
 
-// journalWrite holds the parts of a commit that only the fleet can set.
+// journalWrite holds the parts of a commit that only this module can set.
 type journalWrite struct {
+	// FirstVersion is the version to store if the commit creates its execution. Zero means 1.
+	FirstVersion int64
+	// SeriesBase is set if the commit stores a series of changes, each built on [Write.Next] of the previous one. It is
+	// the state before the first change, which the commit expects to find.
+	SeriesBase *Execution
+	// RefusesRepeat makes the commit fail with [ErrGone] if its ProcessedEvent is already recorded.
+	RefusesRepeat bool
+	// ReloadsAfterConflict says that the sender will find out by itself if another definition has taken the id. That is
+	// then an ordinary conflict.
+	ReloadsAfterConflict bool
+
 	journalRows    []plan.JournalRow
 	requiredEvents []plan.InboxRow
 	// StreamEnd is [plan.SideRows.StreamEnd], for a commit that takes an event.

@@ -41,7 +41,9 @@ func (a *applier) decideFromRows(batch []*Write, reason error, rows versionRows,
 			a.s.counters.conflicts.Add(1)
 			w.noteConflict(row.version)
 			gone := isInputGone(w, row, reason)
-			a.report(int(w.index), &ConflictError{ID: w.encoded.ID, Expected: w.encoded.Base, Found: row.version, token: row.token, gone: gone})
+			a.report(int(w.index), w.conflictError(&ConflictError{
+				ID: w.encoded.ID, Expected: w.encoded.Base, Found: row.version, token: row.token, definition: row.definition, gone: gone,
+			}))
 		case reportNotApplied:
 			a.report(int(w.index), reason)
 		case reportBadRow:
@@ -78,13 +80,23 @@ func (a *applier) reportUnknownWithRow(w *Write, row versionRow, reason error) {
 
 // readBack reads the rows of a batch's commits.
 func (a *applier) readBack(batch []*Write) (versionRows, error) {
-	ids := make([]string, 0, len(batch))
-	for _, w := range batch {
+	return a.s.readBackCommits(a.readBackContext(batch), batch)
+}
+
+// readBackCommits reads the rows of the commits among some writes, and the tombstones of those that may have created a
+// row that is gone.
+func (s *Store) readBackCommits(ctx context.Context, writes []*Write) (versionRows, error) {
+	ids := make([]string, 0, len(writes))
+	for _, w := range writes {
 		if w.IsCommit() {
 			ids = append(ids, w.encoded.ID)
 		}
 	}
-	return a.s.readBack(a.readBackContext(batch), ids)
+	rows, err := s.readBack(ctx, ids)
+	if err != nil {
+		return nil, err
+	}
+	return rows, s.markPossiblyDeleted(ctx, writes, rows)
 }
 
 // readBackContext returns the context for reading back a batch. A request whose response was lost may have been
@@ -111,7 +123,7 @@ func (s *Store) readBack(ctx context.Context, ids []string) (versionRows, error)
 	found := make(versionRows, len(ids))
 	for i := range results {
 		res := &results[i]
-		cols, err := columns(res, "id", "version", "token", "before", "created")
+		cols, err := columns(res, "id", "version", "token", "before", "created", "definition")
 		if err != nil {
 			return nil, err
 		}
@@ -122,7 +134,8 @@ func (s *Store) readBack(ctx context.Context, ids []string) (versionRows, error)
 			token, _ := values[cols[2]].Bytes()
 			before, _ := values[cols[3]].Bytes()
 			created, _ := values[cols[4]].Int()
-			row := versionRow{version: version, token: token, previousToken: before, hasInvalidVersion: !ok}
+			definition, _ := values[cols[5]].Bytes()
+			row := versionRow{version: version, token: token, previousToken: before, definition: definition, created: created, hasInvalidVersion: !ok}
 			if ok {
 				row.rollback = s.versions.detectRollback(s.log, id, known[id], version, created)
 			}

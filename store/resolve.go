@@ -6,6 +6,7 @@ import (
 	"fmt"
 
 	"github.com/quorate/quorate/internal/base/enginectx"
+	"github.com/quorate/quorate/internal/base/ids"
 	"github.com/quorate/quorate/internal/sql/plan"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -15,9 +16,12 @@ import (
 // succeeded.
 //
 // earlier is a previous write to the same execution, and err is the result that [Store.Apply]
-// reported for it. Overtaken returns a [*ConflictError] if the conflict is certain, and nil if w
-// may still succeed.
+// reported for it. Overtaken returns the error of w if the conflict is certain, and nil if w may
+// still succeed.
 func (w *Write) Overtaken(earlier *Write, err error) error {
+	if w.victim != nil && earlier.victim != nil {
+		return w.overtakenDeletion(earlier, err)
+	}
 	if !w.IsCommit() || !earlier.IsCommit() {
 		return nil
 	}
@@ -27,14 +31,14 @@ func (w *Write) Overtaken(earlier *Write, err error) error {
 		return nil
 	}
 	// lost describes the row as the earlier commit left it. That is the commit's own version, unless it failed.
-	lost := &ConflictError{ID: w.encoded.ID, Expected: w.encoded.Base, Found: earlier.encoded.Base + 1, token: earlier.encoded.Token}
+	lost := &ConflictError{ID: w.encoded.ID, Expected: w.encoded.Base, Found: earlier.encoded.Version, token: earlier.encoded.Token, definition: earlier.encoded.Definition}
 	baseToken, isBaseKnown := w.encoded.BaseToken, w.encoded.BaseKnown
 	if err != nil {
 		var conflict *ConflictError
 		var rollback *RolledBackError
 		switch {
 		case errors.As(err, &conflict):
-			lost.Found, lost.token = conflict.Found, conflict.token
+			lost.Found, lost.token, lost.definition = conflict.Found, conflict.token, conflict.definition
 		case errors.As(err, &rollback) && !errors.Is(err, ErrOutcomeUnknown):
 			lost.Found, lost.token = rollback.Found, ""
 		case engine.OutcomeOf(err) == engine.NotApplied:
@@ -53,7 +57,7 @@ func (w *Write) Overtaken(earlier *Write, err error) error {
 	otherToken := isBaseKnown && lost.token != "" && baseToken != lost.token
 	if lost.Found > w.encoded.Base || sameVersion && otherToken {
 		w.noteConflict(lost.Found)
-		return lost
+		return w.conflictError(lost)
 	}
 	return nil
 }
@@ -64,6 +68,9 @@ func (w *Write) Overtaken(earlier *Write, err error) error {
 //
 // unknown must be the error that the commit returned in this process. From another process, use
 // [Store.Resolve].
+//
+// Settle never brings a deleted execution back. The outcome of a creation therefore stays unknown if
+// the execution has been deleted since, or if it is missing more than an hour after the commit.
 func (s *Store) Settle(ctx context.Context, unknown *UnknownError) (Committed, error) {
 	w := unknown.Again()
 	if w == nil {
@@ -119,7 +126,10 @@ func (s *Store) Resolve(ctx context.Context, ref CommitRef) (Resolution, error) 
 	if len(ref.Token) != 32 || ref.Base < 0 {
 		return ResolutionUnclear, &InvalidError{Field: "CommitRef", Reason: "is malformed; pass the unchanged reference of a commit"}
 	}
-	rows, err := s.readBack(enginectx.Replicated.Mark(ctx), []string{ref.ID})
+	w := &Write{encoded: plan.Write{ID: ref.ID, Token: ref.Token, Uncertain: true, Commit: &plan.Commit{
+		Base: ref.Base, BaseToken: ref.BaseToken, BaseKnown: ref.BaseToken != "", Created: ids.TimeOf(ref.Token).UnixMicro(),
+	}}}
+	rows, err := s.readBackCommits(enginectx.Replicated.Mark(ctx), []*Write{w})
 	if err != nil {
 		return ResolutionUnclear, fmt.Errorf("resolve execution %q: %w", ref.ID, err)
 	}
@@ -127,7 +137,6 @@ func (s *Store) Resolve(ctx context.Context, ref CommitRef) (Resolution, error) 
 	if row.rollback != nil {
 		return ResolutionUnclear, row.rollback
 	}
-	w := &Write{encoded: plan.Write{ID: ref.ID, Token: ref.Token, Commit: &plan.Commit{Base: ref.Base, BaseToken: ref.BaseToken, BaseKnown: ref.BaseToken != ""}}}
 	switch w.verdict(row) {
 	case verdictWon:
 		return ResolutionCommitted, nil

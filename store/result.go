@@ -1,8 +1,10 @@
 package store
 
 import (
+	"cmp"
 	"fmt"
 
+	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/internal/sql/plan"
 )
 
@@ -19,6 +21,7 @@ type Committed struct {
 	Outbox, Spawns SeqRange
 
 	write *Write
+	ownState
 }
 
 // Ref returns the [CommitRef] that identifies this commit.
@@ -31,18 +34,25 @@ func (c Committed) Ref() CommitRef {
 
 // Execution returns the committed state at its new version, on which you can base the next commit.
 // Each call returns an independent copy. It returns nil for a zero Committed, which [Store.Update]
-// returns after [ErrSkip]. After actor.Store.Update, the state includes all updates that shared the
-// commit.
+// returns after [ErrSkip]. After actor.Store.Update, it is the state that the update's own function
+// left. If later updates have replaced that state, a commit that is based on it conflicts.
 func (c Committed) Execution() *Execution {
 	if c.write == nil {
 		return nil
+	}
+	if own := *hidden.Of(&c); own != nil {
+		return own.Clone()
 	}
 	return c.write.Next()
 }
 
 // Committed returns the result of a commit that [Store.Apply] has reported as successful.
 func (w *Write) Committed() Committed {
-	c := Committed{ID: w.encoded.ID, Version: w.encoded.Base + 1, Token: w.encoded.Token, write: w}
+	c := Committed{ID: w.encoded.ID, Version: w.encoded.Version, Token: w.encoded.Token, write: w}
+	if w.settledState != nil {
+		c.Version = w.settledState.Version
+		*hidden.Of(&c) = w.settledState
+	}
 	if b := w.encoded.SideEffects; b != nil && !w.isSettleCopy {
 		c.Outbox, c.Spawns = SeqRange(b.OutboxSeqs), SeqRange(b.SpawnSeqs)
 	}
@@ -63,6 +73,7 @@ type UnknownError struct {
 	Err error
 
 	write *Write
+	ownState
 }
 
 // Again lets you retry the commit whose outcome is unknown: it returns a copy of the commit to pass
@@ -73,7 +84,9 @@ func (e *UnknownError) Again() *Write {
 	if e.write == nil {
 		return nil
 	}
-	return e.write.cloneForResend()
+	w := e.write.cloneForResend()
+	w.settledState = cmp.Or(*hidden.Of(e), e.write.settledState)
+	return w
 }
 
 // Error describes the commit, the last version seen and the cause.
@@ -115,7 +128,7 @@ func (w *Write) cloneForResend() *Write {
 	}
 	second := &Write{
 		encoded: plan.Write{Kind: w.encoded.Kind, Uncertain: true, ID: w.encoded.ID, Token: w.encoded.Token, Commit: &commit},
-		size:    w.size, state: w.state, isSettleCopy: true,
+		size:    w.size, state: w.state, isSettleCopy: true, reloadsAfterConflict: w.reloadsAfterConflict,
 	}
 	second.successorTokens.Store(w.successorTokens.Load())
 	return second

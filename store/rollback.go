@@ -13,7 +13,7 @@ import (
 // To detect rollbacks, a store caches acknowledged versions in a table of fixed size. Loads and read-backs compare
 // the rows that they read with the cache.
 //
-// An execution that is deleted and created again starts at version 1 too. The column quorate_created tells the two
+// An execution that is deleted and created again can have a lower version too. The column quorate_created tells the two
 // apart. It is written only at creation, so updates do not pay for it.
 
 // ErrRolledBack means that the database has lost acknowledged commits, for example because a backup
@@ -102,6 +102,18 @@ func (v *versionCache) lookup(id string) knownVersion {
 		return knownVersion{}
 	}
 	return *k
+}
+
+// creationTime returns the time to record for a new execution. That is now, unless the id's previous execution would
+// have the same time, as happens while a fake clock stands still.
+func (v *versionCache) creationTime(id string, now time.Time) time.Time {
+	// Each creation at one instant adds a microsecond. A larger lead comes from another process's clock.
+	const maxLead = time.Second
+	previous := time.UnixMicro(v.lookup(id).created)
+	if lead := previous.Sub(now.Truncate(time.Microsecond)); 0 <= lead && lead < maxLead {
+		return previous.Add(time.Microsecond)
+	}
+	return now
 }
 
 // detectRollback returns a [*RolledBackError] if the version that was read is lower than before, the result of

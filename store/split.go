@@ -237,6 +237,12 @@ func (a *applier) canSplitConcurrently(batch []*Write) bool {
 	return isServer && isDivisible && mayLeaveFlight
 }
 
+// deferHeldUp leaves a batch that was held up for [applier.dispatchDeferred] to split.
+func (a *applier) deferHeldUp(batch []*Write, err error) {
+	a.deferred = slices.Clone(batch)
+	a.deferReason = err
+}
+
 // deferRefused leaves a refused batch for [applier.dispatchDeferred] to split.
 func (a *applier) deferRefused(batch []*Write, refusal error, culprit plan.Culprit) {
 	a.s.counters.splits.Add(1)

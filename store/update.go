@@ -8,13 +8,14 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/internal/base/failure"
+	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/internal/base/retry"
 	"github.com/quorate/quorate/internal/sql/rivals"
 	"github.com/quorate/quorate/store/engine"
 )
 
-// ErrSkip, returned by the function given to [Store.Update], ends the update
-// without a commit and without an error.
+// ErrSkip, returned by the function given to [Store.Update], ends the update without a commit and
+// without an error. Timers that the function has put into [Commit.Fires] are still removed.
 var ErrSkip = errors.New("skip this update")
 
 // Update loads an execution, passes it to fn in a [Commit], and commits the result. fn modifies the
@@ -29,6 +30,9 @@ var ErrSkip = errors.New("skip this update")
 // After half a second of conflicts on one execution, the store asks asynchronous stores to pause
 // their updates of it. It does the same for your own loop of Load and Commit. This method itself
 // never pauses for other writers.
+//
+// If fn sets [Commit.ProcessedEvent] to an id that is already recorded, Update changes nothing and
+// fails with [ErrGone].
 //
 // If fn returns [ErrSkip], Update returns a zero Committed and no error. Any other error from fn is
 // returned unchanged. Update can also fail like [Store.Load] and [Store.Commit].
@@ -96,10 +100,20 @@ func (s *Store) tryUpdate(ctx context.Context, deadline time.Time, id string, fn
 	err = fn(c)
 	unlockTimer.Stop()
 	if errors.Is(err, ErrSkip) {
-		return Committed{}, false, nil
+		return Committed{}, false, s.deleteTimers(ctx, c.Fires)
 	} else if err != nil {
 		return Committed{}, false, err
 	}
+	hidden.Of(c).RefusesRepeat = true
 	done, err = s.Commit(ctx, c)
 	return done, errors.Is(err, ErrConflict) && !errors.Is(err, ErrGone), err
+}
+
+func (s *Store) deleteTimers(ctx context.Context, timers []Timer) error {
+	for _, t := range timers {
+		if err := s.DeleteTimer(ctx, t); err != nil {
+			return err
+		}
+	}
+	return nil
 }

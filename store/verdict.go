@@ -6,11 +6,16 @@ package store
 
 // versionRow is the part of an execution's row that shows which commits were applied.
 type versionRow struct {
-	version           int64  // NoVersion if there is no row
-	token             string // the token of the commit that wrote this version
-	previousToken     string // the token of the commit that wrote the previous version
-	hasInvalidVersion bool   // the version is not a number, so that no commit can win
-	rollback          error  // set if the version is lower than one that was acknowledged
+	version       int64  // NoVersion if there is no row
+	token         string // the token of the commit that wrote this version
+	previousToken string // the token of the commit that wrote the previous version
+	definition    string
+	created       int64 // in microseconds since 1970, or 0 if that is not known
+	// isPossiblyDeleted is set for a creation whose own row may have been deleted, so that this row, or its absence, says
+	// nothing about that creation.
+	isPossiblyDeleted bool
+	hasInvalidVersion bool  // the version is not a number, so that no commit can win
+	rollback          error // set if the version is lower than one that was acknowledged
 }
 
 const invalidVersion = "version is not an integer"
@@ -52,9 +57,11 @@ func (w *Write) verdict(row versionRow) verdict {
 	switch {
 	case row.version != NoVersion && (row.token == w.encoded.Token || row.previousToken == w.encoded.Token || w.hasAppliedSuccessor(row)):
 		return verdictWon
-	case row.hasInvalidVersion:
+	case row.hasInvalidVersion, row.isPossiblyDeleted:
 		return verdictUnclear
 	case row.version == c.Base+1, row.version == c.Base+2: // Had w won, one of the two tokens would be its own.
+		return verdictLost
+	case row.version != NoVersion && w.isReplacedBy(row):
 		return verdictLost
 	case atBase && c.BaseKnown && row.token != c.BaseToken:
 		return verdictLost
@@ -62,4 +69,15 @@ func (w *Write) verdict(row versionRow) verdict {
 		return verdictOpen
 	}
 	return verdictUnclear
+}
+
+// isReplacedBy reports whether row, which lacks the token of the commit w, shows that another commit took the place of
+// w. Its version alone may not show that, because typed records and shared updates skip versions.
+func (w *Write) isReplacedBy(row versionRow) bool {
+	c := w.encoded.Commit
+	if c.Base > 0 {
+		return c.BaseToken != "" && row.previousToken == c.BaseToken
+	}
+	isOtherCreation := row.created/1000 != c.Created/1000 // Resolve knows only the millisecond.
+	return isOtherCreation || row.previousToken == ""
 }

@@ -1,6 +1,7 @@
 package store
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"math"
@@ -11,6 +12,7 @@ import (
 	"github.com/quorate/quorate/internal/base/clock"
 	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/internal/base/ids"
+	"github.com/quorate/quorate/internal/sql/cleanup"
 	"github.com/quorate/quorate/internal/sql/plan"
 )
 
@@ -29,10 +31,15 @@ type Write struct {
 	callsSetConfig bool
 	// needsOwnTransaction is true if the commit has statements and must not be batched: see own_transaction.go.
 	needsOwnTransaction bool
+	// reloadsAfterConflict is [journalWrite.ReloadsAfterConflict].
+	reloadsAfterConflict bool
 	// state is a copy of the committed execution, which saves Next from decoding the row. Its strings and Objects are
 	// immutable, so it shares them with the caller's execution.
 	state *Execution
 	sends *[]InboxEntry // the events that the write adds to the inbox, or nil
+	// settledState is the [ownState] of the update that is being settled, or nil.
+	settledState *Execution
+	victim       *cleanup.Victim // what a deletion removes, or nil
 	// successorTokens holds the tokens of the later commits in this commit's chain: see chain.go.
 	successorTokens atomic.Pointer[[]string]
 }
@@ -62,7 +69,7 @@ func (w *Write) Ref() CommitRef {
 // conflict. w must be a commit.
 func (w *Write) Next() *Execution {
 	e := *w.state
-	e.Version++
+	e.Version = w.encoded.Version
 	e.base = base{token: w.encoded.Token, definition: w.encoded.Definition, list: w.encoded.List, parent: e.ParentID, err: e.Error, created: w.encoded.Created, moved: w.encoded.Moved}
 	return &e
 }
@@ -80,7 +87,18 @@ func (s *Store) PrepareCommit(c *Commit) (*Write, error) {
 	if err := l.checkExecution(e); err != nil {
 		return nil, err
 	}
+	version := e.Version + 1
+	if e.Version == 0 {
+		version = cmp.Or(hidden.Of(c).FirstVersion, 1)
+	}
+	if before := hidden.Of(c).SeriesBase; before != nil {
+		c = c.basedOn(before)
+		e = c.Execution
+	}
 	now := clock.Now(s.eng)
+	if e.Version == 0 {
+		now = s.versions.creationTime(e.ID, now)
+	}
 	// The three structs share one allocation.
 	all := &struct {
 		w     Write
@@ -89,10 +107,11 @@ func (s *Store) PrepareCommit(c *Commit) (*Write, error) {
 	}{state: *e}
 	w, r := &all.w, &all.r
 	w.state = &all.state
+	w.reloadsAfterConflict = hidden.Of(c).ReloadsAfterConflict
 	*hidden.Of(&w.requester) = s.requester
 	w.encoded = plan.Write{Kind: plan.KindCommit, ID: e.ID, Token: ids.OrderedAt(now), Commit: r}
 	r.Base, r.Definition, r.List, r.Summary = e.Version, e.DefinitionID, listKey(e.Status, e.ParentID), summaryOf(e)
-	r.Moved = now.UnixMicro()
+	r.Version, r.Moved = version, now.UnixMicro()
 	if e.Version == 0 {
 		r.Created = r.Moved
 	} else {
@@ -101,15 +120,19 @@ func (s *Store) PrepareCommit(c *Commit) (*Write, error) {
 		r.Moved = e.base.sortTimeAfter(e, r.List, r.Moved)
 		changesPlace := e.base.definition != r.Definition || e.base.list != r.List || e.base.moved != r.Moved
 		// Without a token, another program may have written the row and left its indexed columns stale.
-		r.Relist = e.base.token == "" || changesPlace
+		r.Relist = e.base.token == "" || changesPlace || version != e.Version+1
 	}
 	var err error
-	if r.Data, err = encodeExecution(e, e.Version+1, l.stateLimit(e, r.List)); err != nil {
+	if r.Data, err = encodeExecution(e, version, l.stateLimit(e, r.List)); err != nil {
 		return nil, err
 	}
 	size, err := w.addSideEffects(l, c, now)
 	if err != nil {
 		return nil, err
+	}
+	if c.ProcessedEvent != "" {
+		// A new execution has processed nothing.
+		r.Processed.MustBeNew = hidden.Of(c).RefusesRepeat && r.Base > 0
 	}
 	bytes, err := w.addStatements(c, &s.traits)
 	if err != nil {
@@ -126,6 +149,15 @@ func (s *Store) PrepareCommit(c *Commit) (*Write, error) {
 	}
 	w.size = int32(min(size, math.MaxInt32))
 	return w, nil
+}
+
+// basedOn returns a copy of c that expects to find the given state.
+func (c *Commit) basedOn(before *Execution) *Commit {
+	rebased := *c
+	rebased.Execution = c.Execution.Clone()
+	rebased.Execution.Version = before.Version
+	rebased.Execution.base = before.base
+	return &rebased
 }
 
 func (l *Limits) checkExecution(e *Execution) error {

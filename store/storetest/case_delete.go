@@ -1,11 +1,15 @@
 package storetest
 
 import (
+	"context"
 	"errors"
 	"fmt"
+	"slices"
+	"sync"
 	"time"
 
 	"github.com/quorate/quorate/store"
+	"github.com/quorate/quorate/store/engine"
 )
 
 // tablesOf are the tables with rows of an execution, and the column that names it.
@@ -78,7 +82,7 @@ var deleteCases = []storeCase{
 		e.wantConflict(e.st.Delete(e.ctx, was), "x", 1, 2)
 		e.unchanged(before)
 		e.must(e.st.Delete(e.ctx, now))
-		e.must(e.st.Delete(e.ctx, now)) // as after a lost answer
+		e.wantErr(e.st.Delete(e.ctx, now), store.ErrNotFound)
 		e.everything("x", store.StatusRunning)
 		before = e.dump()
 		e.wantConflict(e.st.Delete(e.ctx, was), "x", 1, 1)
@@ -91,17 +95,98 @@ var deleteCases = []storeCase{
 			}
 		}
 	}},
-	{promise: "a delete whose answer is lost removes all or nothing", run: func(e *env) {
+	{promise: "of several callers that delete an execution, one succeeds", run: func(e *env) {
 		x := e.everything("x", store.StatusRunning)
-		for _, f := range []fault{requestLost, answerLost} {
-			e.tap.play(f)
-			if err := e.st.Delete(e.ctx, x); !errors.Is(err, store.ErrOutcomeUnknown) {
-				e.Errorf("got %v, want an unknown outcome", err)
-			}
-			e.wantRows("x", e.count("executions") == 1)
+		errs := make([]error, 10)
+		var callers sync.WaitGroup
+		for i := range errs {
+			st := e.rival()
+			callers.Go(func() { errs[i] = st.Delete(e.ctx, x) })
 		}
-		e.must(e.st.Delete(e.ctx, x))
+		callers.Wait()
+		losers := slices.DeleteFunc(errs, func(err error) bool { return err == nil })
+		if len(losers) != 9 {
+			e.Errorf("%d of 10 deletes succeeded", 10-len(losers))
+		}
+		for _, err := range losers {
+			e.wantErr(err, store.ErrNotFound)
+		}
 		e.wantRows("x", false)
+	}},
+	{promise: "a delete learns whether it has removed the execution, whatever happens to its request", run: func(e *env) {
+		rival := e.rival()
+		for i, f := range []fault{requestLost, answerLost, resultsLost, twiceFirst, twiceSecond} {
+			x := e.everything(fmt.Sprint("x", i), store.StatusRunning)
+			e.tap.play(f)
+			e.must(e.st.Delete(e.ctx, x))
+			e.wantRows(x.ID, false)
+		}
+
+		overtaken := e.create("overtaken").Execution()
+		e.tap.play(then(requestLost, func() { e.must(rival.Delete(e.ctx, overtaken)) }))
+		e.wantErr(e.st.Delete(e.ctx, overtaken), store.ErrNotFound)
+
+		e.create("replaced")
+		e.tap.play(then(answerLost, func() { e.ok(rival.Save(e.ctx, execution("replaced"))) }))
+		e.must(e.st.Delete(e.ctx, &store.Execution{ID: "replaced", Version: 1}))
+		e.load("replaced")
+	}},
+	{promise: "a delete that gets no answer has an unknown outcome", run: func(e *env) {
+		x := e.create("x").Execution()
+		e.tap.play(answerLost, func(context.Context, engine.Engine, []engine.Statement) ([]engine.Result, error) {
+			return nil, refused(engine.ErrUnauthorized)
+		})
+		err := e.st.Delete(e.ctx, x)
+		if !errors.Is(err, store.ErrOutcomeUnknown) || errors.Is(err, engine.ErrNotApplied) {
+			e.Errorf("got %v, want an unknown outcome", err)
+		}
+	}},
+	{promise: "a creation whose answer is lost does not bring back an execution that was deleted", run: func(e *env) {
+		rival := e.rival()
+		remove := func(id string) {
+			x, err := rival.Load(e.ctx, id)
+			e.must(err)
+			e.must(rival.Delete(e.ctx, x))
+		}
+		for id, meanwhile := range map[string]func(id string){
+			"deleted": remove,
+			"purged": func(string) {
+				_, err := rival.Purge(e.ctx, store.ListQuery{FinishedBefore: old()}, 1)
+				e.must(err)
+			},
+			"replaced": func(id string) {
+				remove(id)
+				e.ok(rival.Save(e.ctx, execution(id)))
+			},
+		} {
+			x := execution(id)
+			x.Status = store.StatusDone
+			messages := e.count("outbox")
+			e.tap.play(then(answerLost, func() { meanwhile(id) }))
+			_, err := e.Commit(e.ctx, &store.Commit{Execution: x, Emits: []store.Emit{emit(id)}})
+			unknown := e.wantUnknown(err, id, 0)
+			_, err = e.st.Settle(e.ctx, unknown)
+			e.wantUnknown(err, id, 0)
+			if resolution, err := e.st.Resolve(e.ctx, unknown.Ref); resolution != store.ResolutionUnclear || err != nil {
+				e.Errorf("%s: resolved as %v, %v", id, resolution, err)
+			}
+			if n := e.count("outbox") - messages; n != 1 {
+				e.Errorf("%s: %d messages were emitted", id, n)
+			}
+			if found, err := e.Load(e.ctx, id); err == nil && found.Status == store.StatusDone {
+				e.Errorf("%s: the execution has returned", id)
+			}
+		}
+	}},
+	{promise: "a creation that may not be resent fails no other write of its batch", run: func(e *env) {
+		rival := e.rival()
+		e.tap.play(then(answerLost, func() { e.must(rival.Delete(e.ctx, &store.Execution{ID: "b", Version: 1})) }))
+		results := e.together(e.ctx, []op{{commit: full(execution("a"), "a")}, {commit: full(execution("b"), "b")}, {commit: full(execution("c"), "c")}})
+		e.must(results[0].err)
+		e.wantUnknown(results[1].err, "b", 0)
+		e.must(results[2].err)
+		e.wantOutbox("a-1", "a-2", "b-1", "b-2", "c-1", "c-2")
+		e.wantRows("b", false)
 	}},
 	{promise: "a purge removes what finished before a time, in small steps, and nothing else", run: func(e *env) {
 		var ops []op

@@ -45,15 +45,15 @@ var inboxCases = []storeCase{
 			}
 		}
 		sendAll()
-		e.must(e.st.Delete(e.ctx, &store.Execution{ID: "x", Version: 1})) // it is not there yet
+		e.wantErr(e.st.Delete(e.ctx, &store.Execution{ID: "x", Version: 1}), store.ErrNotFound) // it is not there yet
 		sendAll()
 		e.inbox(store.InboxQuery{}, 4)
 		e.create("y")
 		e.saveForeign("x", `"status":"RUNNING"`)
 		e.must(e.st.Delete(e.ctx, e.load("x")))
 		e.inbox(store.InboxQuery{}, 2)
-		if n := e.count("quorate_sent"); n != 3 {
-			e.Errorf("%d tokens are left, want the 3 of y", n)
+		if n := e.count("quorate_sent"); n != 4 {
+			e.Errorf("%d tokens are left, want the 3 of y and that of the deletion", n)
 		}
 		sendAll()
 		sendAll()

@@ -357,6 +357,8 @@ var resolveCases = []storeCase{
 		e.foreign("DELETE FROM executions WHERE id=?", "x")
 		resolve(next, store.ResolutionUnclear)
 		next.Base = 0
+		resolve(next, store.ResolutionUnclear) // by its token, it is so old that its tombstone may be gone
+		next.Token = store.NewID()
 		resolve(next, store.ResolutionOpen)
 	}},
 	{promise: "a reference that no commit had is refused", run: func(e *env) {

@@ -251,6 +251,14 @@ func (e *env) create(id string) store.Committed {
 	return e.ok(e.Commit(e.ctx, &store.Commit{Execution: execution(id)}))
 }
 
+// wantErr fails unless err matches target.
+func (e *env) wantErr(err, target error) {
+	e.Helper()
+	if !errors.Is(err, target) {
+		e.Errorf("got error %v, want %v", err, target)
+	}
+}
+
 // wantConflict fails unless err is a conflict with these fields.
 func (e *env) wantConflict(err error, id string, expected, found int64) {
 	e.Helper()

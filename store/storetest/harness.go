@@ -92,6 +92,7 @@ var groups = []group{
 	{"documents", documentCases},
 	{"compare and swap", casCases},
 	{"order", orderCases},
+	{"repeats", repeatCases},
 	{"timers", timerCases},
 	{"inbox", inboxCases},
 	{"other services", foreignCases},

@@ -5,6 +5,7 @@ import (
 	"crypto/rand"
 	"encoding/binary"
 	"encoding/hex"
+	"strconv"
 	"strings"
 	"time"
 )
@@ -36,6 +37,12 @@ func OrderedAt(t time.Time) string {
 	binary.BigEndian.PutUint64(b[:8], uint64(t.UnixMilli())<<16)
 	_, _ = rand.Read(b[6:])
 	return text(b)
+}
+
+// TimeOf returns the time with which an identifier from [OrderedAt] begins. id must have at least 12 characters.
+func TimeOf(id string) time.Time {
+	ms, _ := strconv.ParseInt(id[:12], 16, 64)
+	return time.UnixMilli(ms)
 }
 
 // Cut returns what stands before the identifier with which a text ends, and whether it ends with one.

@@ -8,6 +8,7 @@ package cleanup
 
 import (
 	"context"
+	"sync/atomic"
 	"time"
 
 	"github.com/quorate/quorate/internal/base/clock"
@@ -22,6 +23,8 @@ type DB struct {
 	Engine engine.Engine
 	// Query and Exec end within a time limit, and return a result for each statement.
 	Query, Exec func(context.Context, []engine.Statement) ([]engine.Result, error)
+	// SweptUpTo, if not nil, holds the time in milliseconds before which the tokens of deletions are gone.
+	SweptUpTo *atomic.Int64
 }
 
 // Over returns the DB of an engine. observe is called after each request.

@@ -108,6 +108,8 @@ type Erasure struct {
 	Wakes []plan.Send
 }
 
+var storeTombstones = plan.NewText("erase", `INSERT INTO quorate_sent(token) VALUES {(?)} ON CONFLICT(token) DO NOTHING`)
+
 var sendWakes = plan.NewText("send", `INSERT INTO quorate_inbox(definition_id,execution_id,slot,due,event) VALUES {(?,?,?,?,?)}`)
 
 // Erase carries it out. notify is the statement that wakes the readers of the inbox, if there is one.
@@ -117,6 +119,7 @@ func Erase(ctx context.Context, db DB, e Erasure, notify ...engine.Statement) (R
 		return &plan.Rows{Text: of[traits.Dialect], Args: args}
 	}
 	executions := rows(eraseExecutions, nil)
+	tombstones := &plan.Rows{Text: storeTombstones}
 	var erased []string
 	var ids []engine.Value
 	for _, v := range slices.SortedFunc(slices.Values(e.IDs), func(v, w Erased) int { return strings.Compare(v.ID, w.ID) }) { // as commits lock them
@@ -125,6 +128,9 @@ func Erase(ctx context.Context, db DB, e Erasure, notify ...engine.Statement) (R
 		ids = append(ids, id, id)
 		if v.Created != nil {
 			executions.Args = append(executions.Args, id, engine.Int(*v.Created))
+		}
+		if v.Created != nil && plan.IsYoung(*v.Created, db.now()) {
+			tombstones.Args = append(tombstones.Args, engine.Text(plan.Tombstone(v.ID, *v.Created)))
 		}
 	}
 	linked, err := findTokens(ctx, db, anyLinksOf, erased...)
@@ -137,7 +143,7 @@ func Erase(ctx context.Context, db DB, e Erasure, notify ...engine.Statement) (R
 	for _, of := range e.Entries {
 		entries.Args = append(entries.Args, engine.Text(of.ID), engine.Text(of.Parent))
 	}
-	all := []*plan.Rows{executions, entries, counted, rows(eraseEvents, argsOf(e.Uncounted)), replies, rows(deleteReceived, ids), rows(deleteStream, ids), tokens}
+	all := []*plan.Rows{executions, tombstones, entries, counted, rows(eraseEvents, argsOf(e.Uncounted)), replies, rows(deleteReceived, ids), rows(deleteStream, ids), tokens}
 	for _, own := range deleteOwn {
 		all = append(all, rows(own, ids))
 	}
@@ -155,6 +161,7 @@ func Erase(ctx context.Context, db DB, e Erasure, notify ...engine.Statement) (R
 	for _, r := range append(all, wakes) {
 		stmts = r.Emit(stmts, &traits)
 	}
+	stmts, _ = appendTokenSweep(stmts, db, tombstones.Len())
 	if len(e.Wakes) > 0 {
 		stmts = append(stmts, notify...)
 	}

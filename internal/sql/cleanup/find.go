@@ -3,6 +3,7 @@ package cleanup
 import (
 	"context"
 	"hash/maphash"
+	"maps"
 	"slices"
 	"strconv"
 	"time"
@@ -35,16 +36,16 @@ const queuePage = 5000
 
 // scan visits the rows of a queue, page by page. With an id, the database leaves out most rows of others.
 func (q queue) scan(ctx context.Context, db DB, id string, visit func(seq engine.Value, id string)) error {
-	for after := int64(0); ; {
-		args := append([]engine.Value{engine.Int(after), engine.Int(queuePage)}, q.args...)
-		stmts := []engine.Statement{{Name: q.name, SQL: `SELECT count(*) AS n,max(seq) AS last FROM (` + q.page + `) q`, Args: args}, {Name: q.name, SQL: q.page, Args: args}}
-		if id != "" {
-			stmts[1].SQL, stmts[1].Args = `SELECT seq AS seq,id AS id FROM (`+q.page+`) q WHERE id=?`+strconv.Itoa(len(args)+1), append(slices.Clip(args), engine.Text(id))
-		}
-		results, err := db.Query(ctx, stmts)
-		if err != nil {
-			return err
-		}
+	return db.search(ctx, q.pagesAfter(0, id, visit))
+}
+
+func (q queue) pagesAfter(after int64, id string, visit func(seq engine.Value, id string)) search {
+	args := append([]engine.Value{engine.Int(after), engine.Int(queuePage)}, q.args...)
+	stmts := []engine.Statement{{Name: q.name, SQL: `SELECT count(*) AS n,max(seq) AS last FROM (` + q.page + `) q`, Args: args}, {Name: q.name, SQL: q.page, Args: args}}
+	if id != "" {
+		stmts[1].SQL, stmts[1].Args = `SELECT seq AS seq,id AS id FROM (`+q.page+`) q WHERE id=?`+strconv.Itoa(len(args)+1), append(slices.Clip(args), engine.Text(id))
+	}
+	return search{stmts, func(results []engine.Result) []search {
 		for _, row := range query.RowsOf(results[1]) {
 			visit(row.At(0), row.Text(1))
 		}
@@ -52,20 +53,17 @@ func (q queue) scan(ctx context.Context, db DB, id string, visit func(seq engine
 		if page.Int(0) < queuePage || page.Int(1) <= after {
 			return nil
 		}
-		after = page.Int(1)
-	}
+		return []search{q.pagesAfter(page.Int(1), id, visit)}
+	}}
 }
 
-// find gives each victim its rows of the queue.
-func (q queue) find(ctx context.Context, db DB, victims []*Victim, add func(*Victim, engine.Value)) error {
+// rowsOf gives each victim its rows of the queue. There must be a victim.
+func (q queue) rowsOf(victims []*Victim, add func(*Victim, engine.Value)) search {
 	only, at := "", byID(victims)
-	switch len(victims) {
-	case 0:
-		return nil
-	case 1:
+	if len(victims) == 1 {
 		only = victims[0].ID
 	}
-	return q.scan(ctx, db, only, func(seq engine.Value, id string) {
+	return q.pagesAfter(0, only, func(seq engine.Value, id string) {
 		if v := at[id]; v != nil {
 			add(v, seq)
 		}
@@ -106,29 +104,42 @@ func byID(victims []*Victim) map[string]*Victim {
 	return at
 }
 
-// findAll looks for all that waits for the victims, before the transaction that removes them.
+// findAll looks for all that waits for the victims, before the transaction that purges them.
 func findAll(ctx context.Context, db DB, victims []*Victim) error {
-	definitions := make(map[string][]*Victim)
-	for _, v := range victims {
-		definitions[v.Definition] = append(definitions[v.Definition], v)
+	if err := db.search(ctx, searchDue(db, victims)...); err != nil {
+		return err
 	}
-	for name, some := range definitions {
-		if err := dueEvents(db, name).find(ctx, db, some, func(v *Victim, seq engine.Value) { v.events, v.due = append(v.events, seq), true }); err != nil {
-			return err
-		}
-	}
-	return findAllButDue(ctx, db, victims)
-}
-
-func findAllButDue(ctx context.Context, db DB, victims []*Victim) error {
 	if err := findChildren(ctx, db, victims); err != nil {
 		return err
 	}
 	return findIndexed(ctx, db, victims)
 }
 
+func searchDue(db DB, victims []*Victim) (searches []search) {
+	definitions := make(map[string][]*Victim)
+	for _, v := range victims {
+		definitions[v.Definition] = append(definitions[v.Definition], v)
+	}
+	for name, some := range definitions {
+		searches = append(searches, dueEvents(db, name).rowsOf(some, func(v *Victim, seq engine.Value) { v.events, v.due = append(v.events, seq), true }))
+	}
+	return searches
+}
+
+// searchOwn looks for all that a deletion removes with the victims, except for their due events.
+func searchOwn(db DB, victims []*Victim) []search {
+	return []search{searchChildren(victims), searchIndexed(db, victims), searchTokens(db, victims)}
+}
+
 func findChildren(ctx context.Context, db DB, victims []*Victim) error {
-	return waitingChildren.find(ctx, db, victims, func(v *Victim, seq engine.Value) { v.spawns = append(v.spawns, seq) })
+	if len(victims) == 0 {
+		return nil
+	}
+	return db.search(ctx, searchChildren(victims))
+}
+
+func searchChildren(victims []*Victim) search {
+	return waitingChildren.rowsOf(victims, func(v *Victim, seq engine.Value) { v.spawns = append(v.spawns, seq) })
 }
 
 const (
@@ -170,24 +181,36 @@ func selectReusable(d engine.Dialect) *plan.Text {
 		` WHERE (SELECT 1 FROM executions e WHERE e.id=w.id AND `+mayBeginAgain(d)+` LIMIT 1)=1`)
 }
 
-// findIndexed looks for what an index by execution finds.
+// findIndexed looks for what an index by execution finds, in requests of limited size.
 func findIndexed(ctx context.Context, db DB, victims []*Victim) error {
-	traits := db.Engine.Traits()
-	traits.RowsPerStatement = max(traits.RowsPerStatement, pageSize)
-	at, now := byID(victims), db.now().UnixMilli()
 	for some := range slices.Chunk(victims, pageSize) {
-		lasting, received, reusable := plan.Rows{Text: lastingOf[traits.Dialect]}, plan.Rows{Text: receivedOf}, plan.Rows{Text: reusableOf[traits.Dialect]}
-		for _, v := range some {
-			lasting.Args = append(lasting.Args, engine.Text(v.ID))
-			if v.due {
-				reusable.Args = append(reusable.Args, engine.Text(v.ID))
-			}
-		}
-		received.Args = lasting.Args
-		results, err := db.Query(ctx, reusable.Emit(received.Emit(lasting.Emit(nil, &traits), &traits), &traits))
-		if err != nil {
+		if err := db.search(ctx, searchIndexed(db, some)); err != nil {
 			return err
 		}
+	}
+	return nil
+}
+
+// readTraits returns the engine's traits for reads, which are cheaper with many rows in a statement on any engine.
+func (db DB) readTraits() *engine.Traits {
+	traits := db.Engine.Traits()
+	traits.RowsPerStatement = max(traits.RowsPerStatement, pageSize)
+	return &traits
+}
+
+func searchIndexed(db DB, victims []*Victim) search {
+	traits := db.readTraits()
+	lasting, received, reusable := plan.Rows{Text: lastingOf[traits.Dialect]}, plan.Rows{Text: receivedOf}, plan.Rows{Text: reusableOf[traits.Dialect]}
+	for _, v := range victims {
+		lasting.Args = append(lasting.Args, engine.Text(v.ID))
+		if v.due {
+			reusable.Args = append(reusable.Args, engine.Text(v.ID))
+		}
+	}
+	received.Args = lasting.Args
+	stmts := reusable.Emit(received.Emit(lasting.Emit(nil, traits), traits), traits)
+	return search{stmts, func(results []engine.Result) []search {
+		at, now := byID(victims), db.now().UnixMilli()
 		for i := range results {
 			for _, row := range query.RowsOf(results[i]) {
 				switch v := at[row.Text(0)]; {
@@ -204,8 +227,21 @@ func findIndexed(ctx context.Context, db DB, victims []*Victim) error {
 				}
 			}
 		}
-	}
-	return nil
+		return nil
+	}}
+}
+
+// searchTokens gives each victim the tokens of the events that it has accepted once.
+func searchTokens(db DB, victims []*Victim) search {
+	at := byID(victims)
+	return search{selectLinksOf(db, linksOf, slices.Sorted(maps.Keys(at))), func(results []engine.Result) []search {
+		for _, row := range query.RowsOf(results...) {
+			if v := at[row.Text(1)]; v != nil {
+				v.tokens = append(v.tokens, plan.LinkedTokens(row.Text(0))...)
+			}
+		}
+		return nil
+	}}
 }
 
 // findTokens returns the tokens of the events that executions have accepted once. of is linksOf or anyLinksOf.
@@ -219,6 +255,10 @@ func findTokens(ctx context.Context, db DB, of dialects, ids ...string) (tokens 
 
 // findLinks returns rows of a link and its execution.
 func findLinks(ctx context.Context, db DB, of dialects, ids []string) ([]query.Row, error) {
+	return db.AllRows(ctx, selectLinksOf(db, of, ids)...)
+}
+
+func selectLinksOf(db DB, of dialects, ids []string) []engine.Statement {
 	traits := db.Engine.Traits()
 	links := plan.Rows{Text: of[traits.Dialect]}
 	for _, id := range ids {
@@ -226,5 +266,5 @@ func findLinks(ctx context.Context, db DB, of dialects, ids []string) ([]query.R
 			links.Args = append(links.Args, engine.Text(id), engine.Text(r.From), engine.Text(r.To))
 		}
 	}
-	return db.AllRows(ctx, links.Emit(nil, &traits)...)
+	return links.Emit(nil, &traits)
 }

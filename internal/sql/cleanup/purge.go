@@ -9,6 +9,7 @@ import (
 
 	"github.com/quorate/quorate/internal/base/failure"
 	"github.com/quorate/quorate/internal/base/retry"
+	"github.com/quorate/quorate/internal/sql/plan"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -92,14 +93,22 @@ func (p *Purger) removeAll(ctx context.Context, db DB, victims []*Victim, extent
 func (p *Purger) Size(victims []*Victim) int {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	n, commits := 1, victims[0].Version
+	n, commits := 1, victims[0].commits()
 	for ; n < min(max(p.atOnce, MinRemovals), len(victims)); n++ {
-		commits += victims[n].Version
+		commits += victims[n].commits()
 		if commits > maxCommits {
 			break
 		}
 	}
 	return n
+}
+
+// commits estimates how many commits the execution has had. The version of a typed record does not show that.
+func (v *Victim) commits() int64 {
+	if v.Version >= plan.MinFirstVersion {
+		return 1
+	}
+	return v.Version
 }
 
 // appetite returns how many victims are worth reading at once.

@@ -21,6 +21,10 @@ type Victim struct {
 	Version        int64
 	// Token is that of its commit, or nil if that is not known.
 	Token *string
+	// Created is its time of creation in microseconds since 1970, or 0 if that is not known.
+	Created int64
+	// Receipt is the token to store if the execution is removed, or empty for none: see [plan.DeletionToken].
+	Receipt string
 	// SparesFailedJobs lets the earlier jobs of its id stay if they have failed.
 	SparesFailedJobs bool
 
@@ -40,38 +44,31 @@ func (v *Victim) at() string {
 	return strconv.FormatInt(v.Version, 10) + ":" + *v.Token
 }
 
-// Delete removes an execution with all that is its own, and reports whether it was still as expected.
-func Delete(ctx context.Context, db DB, v Victim) (bool, error) {
-	found, err := db.Rows(ctx, "definition", `SELECT definition_id AS definition FROM executions WHERE id=?`, engine.Text(v.ID))
-	if err != nil {
-		return false, fmt.Errorf("delete execution %q: %w", v.ID, err)
-	} else if len(found) > 0 {
-		v.Definition = found[0].Text(0)
+// PlanDeletion reads what belongs to the victims, normally in one request, and returns the transaction that removes
+// them with all of that. Their ids must differ.
+func PlanDeletion(ctx context.Context, db DB, victims []*Victim) (Removal, error) {
+	for _, v := range victims {
+		v.events, v.spawns, v.tokens = nil, nil, nil // An earlier plan may have found them.
 	}
-	return deleteOne(ctx, db, &v, findAll)
+	if err := db.search(ctx, append(searchDue(db, victims), searchOwn(db, victims)...)...); err != nil {
+		return Removal{}, err
+	}
+	return planRemoval(db, victims, deleting), nil
 }
 
-// DeleteWith is Delete for a caller that knows the numbers of the due events.
+// DeleteWith deletes an execution for a caller that knows the numbers of its due events. It reports whether the
+// execution was still as expected.
 func DeleteWith(ctx context.Context, db DB, v Victim, events []int64) (bool, error) {
 	v.events = query.Args(engine.Int, events...)
-	return deleteOne(ctx, db, &v, findAllButDue)
-}
-
-// deleteOne removes a victim with its tokens, and with what find gives it.
-func deleteOne(ctx context.Context, db DB, v *Victim, find func(context.Context, DB, []*Victim) error) (bool, error) {
-	victims := []*Victim{v}
-	err := find(ctx, db, victims)
-	if err == nil {
-		v.tokens, err = findTokens(ctx, db, linksOf, v.ID)
-	}
-	if err != nil {
+	victims := []*Victim{&v}
+	if err := db.search(ctx, searchOwn(db, victims)...); err != nil {
 		return false, fmt.Errorf("delete execution %q: %w", v.ID, err)
 	}
 	n, err := remove(ctx, db, victims, deleting)
 	return n > 0, err
 }
 
-// Uncreate is Delete for an execution that was stored by mistake: what waits for its id stays, and so do its earlier jobs.
+// Uncreate deletes an execution that was stored by mistake: what waits for its id stays, and so do its earlier jobs.
 func Uncreate(ctx context.Context, db DB, v Victim) (bool, error) {
 	n, err := remove(ctx, db, []*Victim{&v}, sparing)
 	return n > 0, err
@@ -95,6 +92,14 @@ var (
 		// The array is for the planner, as in the statements of commits.
 		engine.PostgreSQL: plan.NewText("delete", `WITH w(id,at) AS (VALUES {(?,?)}) DELETE FROM executions e USING w`+
 			` WHERE e.id=ANY(ARRAY[w.id]) AND w.at IN (e.version||':'||e.commit_token,e.version::text)`),
+	}
+	// On PostgreSQL, the lock keeps a concurrent writer from taking the execution after its receipt is stored.
+	storeReceipts = dialects{
+		engine.SQLite: plan.NewText("delete", `WITH w(id,at,receipt) AS (VALUES {(?,?,?)}) INSERT INTO quorate_sent(token) SELECT w.receipt`+
+			` FROM w CROSS JOIN executions e WHERE e.id=w.id AND w.at IN (e.version||':'||e.commit_token,CAST(e.version AS TEXT)) ON CONFLICT(token) DO NOTHING`).Chunked(),
+		engine.PostgreSQL: plan.NewText("delete", `WITH w(id,at,receipt) AS (VALUES {(?,?,?)}) INSERT INTO quorate_sent(token) SELECT w.receipt`+
+			` FROM w JOIN executions e ON e.id=ANY(ARRAY[w.id]) WHERE w.at IN (e.version||':'||e.commit_token,e.version::text)`+
+			` ORDER BY w.id COLLATE "C" FOR UPDATE OF e ON CONFLICT(token) DO NOTHING`),
 	}
 	deleteOwn = [...]dialects{
 		deleteGone("processed_events", "execution_id"), deleteGone("timers", "execution_id"),
@@ -135,17 +140,43 @@ func deleteGoneIf(table, by, condition string) dialects {
 
 // remove deletes executions in one transaction, and returns how many were still as expected.
 func remove(ctx context.Context, db DB, victims []*Victim, extent extent) (int, error) {
+	removal := planRemoval(db, victims, extent)
+	results, err := db.Exec(ctx, removal.Statements)
+	if err != nil {
+		return 0, fmt.Errorf("delete execution %q: %w", victims[0].ID, err)
+	}
+	return removal.Read(results), nil
+}
+
+// Removal is the transaction that deletes some executions. A second copy of it has no effect, if their tokens are known.
+type Removal struct {
+	Statements []engine.Statement
+	executions plan.Rows
+	sweep      *tokenSweep
+}
+
+// Read takes the results of the transaction, and returns how many of the executions were still as expected.
+func (r *Removal) Read(results []engine.Result) int {
+	r.sweep.read(results)
+	return affected(results, &r.executions)
+}
+
+func planRemoval(db DB, victims []*Victim, extent extent) Removal {
 	traits := db.Engine.Traits()
 	rows := func(of dialects) plan.Rows { return plan.Rows{Text: of[traits.Dialect]} }
 	executions, events, spawns := rows(deleteExecutions), rows(deleteEvents[extent]), rows(deleteSpawns)
 	received, replies, tokens := rows(deleteReceived), rows(deleteReplies), rows(deleteTokens)
 	marks, unmarks, succeeded := plan.Rows{Text: markSpared}, rows(unmarkSpared), rows(deleteSucceeded)
+	receipts := rows(storeReceipts)
 	var ids []engine.Value
 	victims = slices.SortedFunc(slices.Values(victims), func(v, w *Victim) int { return strings.Compare(v.ID, w.ID) }) // as commits lock them
 	for _, v := range victims {
 		id := engine.Text(v.ID)
 		ids = append(ids, id, id)
 		executions.Args = append(executions.Args, id, engine.Text(v.at()))
+		if v.Receipt != "" {
+			receipts.Args = append(receipts.Args, id, engine.Text(v.at()), engine.Text(v.Receipt))
+		}
 		for _, seq := range v.events {
 			events.Args = append(events.Args, seq, id)
 		}
@@ -169,7 +200,7 @@ func remove(ctx context.Context, db DB, victims []*Victim, extent extent) (int, 
 		}
 	}
 	var stmts []engine.Statement
-	for _, rows := range []*plan.Rows{&marks, &executions, &unmarks, &succeeded} {
+	for _, rows := range []*plan.Rows{&receipts, &marks, &executions, &unmarks, &succeeded} {
 		stmts = rows.Emit(stmts, &traits)
 	}
 	for _, text := range deleteOwn {
@@ -179,9 +210,6 @@ func remove(ctx context.Context, db DB, victims []*Victim, extent extent) (int, 
 	for _, rows := range []*plan.Rows{&events, &spawns, &received, &replies, &tokens} {
 		stmts = rows.Emit(stmts, &traits)
 	}
-	results, err := db.Exec(ctx, stmts)
-	if err != nil {
-		return 0, fmt.Errorf("delete execution %q: %w", victims[0].ID, err)
-	}
-	return affected(results, &executions), nil
+	stmts, sweep := appendTokenSweep(stmts, db, receipts.Len())
+	return Removal{stmts, executions, sweep}
 }

@@ -66,13 +66,18 @@ func (e expiring) look(db DB, from, to engine.Value, many int) engine.Statement 
 	return e.page(from, to, many)
 }
 
+// removeFirst returns the statement that removes the first ?3 rows from ?1 up to and including ?2.
+func (e expiring) removeFirst(db DB) string {
+	if db.isPostgres() {
+		return "DELETE FROM " + e.table + " WHERE ctid=ANY(ARRAY(" + e.first("ctid", "<=") + " FOR UPDATE SKIP LOCKED))"
+	}
+	return "DELETE FROM " + e.table + " WHERE (" + e.key + ") IN (" + e.first(e.key, "<=") + ")"
+}
+
 // sweep removes up to most rows of a range, and returns how many and where it has got to. It leaves the
 // range to another process that turns out to be at work on it.
 func (e expiring) sweep(ctx context.Context, db DB, from, to engine.Value, most int) (removed int, at engine.Value, err error) {
-	remove := "DELETE FROM " + e.table + " WHERE (" + e.key + ") IN (" + e.first(e.key, "<=") + ")"
-	if db.isPostgres() {
-		remove = "DELETE FROM " + e.table + " WHERE ctid=ANY(ARRAY(" + e.first("ctid", "<=") + " FOR UPDATE SKIP LOCKED))"
-	}
+	remove := e.removeFirst(db)
 	removed, err = paced(ctx, db, most, func(size int) (int, bool, error) {
 		found, err := db.Query(ctx, []engine.Statement{e.page(from, to, size)})
 		if err != nil {

@@ -20,7 +20,7 @@ const (
 
 	waitingSQLite = ` FROM quorate_inbox WHERE seq>?1 AND parked=0 AND due<=?2 AND CAST(execution_id AS TEXT) IN (SELECT value FROM json_each(?3))`
 
-	relistAheadPostgres = `WITH w(id,at,token,summary,data,definition,list,moved,known,due) AS (VALUES {(?,?,?,?,?,?,?,?,?,?)})` +
+	relistAheadPostgres = `WITH w(id,at,token,summary,data,definition,list,moved,stored,known,due) AS (VALUES {(?,?,?,?,?,?,?,?,?,?,?)})` +
 		` UPDATE executions SET ` + relistColumns + ` FROM w WHERE ` + isBaseOfText + ` AND w.id NOT IN (SELECT i.execution_id FROM quorate_inbox i` +
 		` WHERE i.seq>(SELECT min(known) FROM w) AND i.parked=0 AND i.due<=(SELECT max(due) FROM w))`
 )

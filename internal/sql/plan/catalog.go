@@ -10,7 +10,7 @@ import (
 // and for several. Which of them a program sends depends on how its calls happen to meet.
 func Catalog(traits *engine.Traits) []engine.Statement {
 	d := traits.Dialect
-	texts := []*Text{Load[d], LoadForEvent[d], ReadBack[d], IsProcessed}
+	texts := []*Text{Load[d], LoadForEvent[d], ReadBack[d], IsProcessed, FindTokens, requireUndeletedText}
 	var stmts []engine.Statement
 	if d == engine.PostgreSQL {
 		texts = slices.Concat(texts, postgresConditional[:], postgresOptimistic[:], []*Text{guardPostgres, sendKeyedPostgres})

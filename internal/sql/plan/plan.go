@@ -22,6 +22,7 @@ const (
 	fire
 	appendOutbox
 	processed
+	processedNew // replaces processed in sqliteOptimistic, if the event must be new
 	cancel
 	schedule
 	spawn
@@ -58,10 +59,12 @@ const (
 	trimStream
 
 	ahead // only on SQLite
+	requireUndeleted
 
 	loseExecutions // These find the losers in sqliteConditional.
 	loseTimers
 	loseEvents
+	loseProcessed
 
 	lockExecutions // These take locks on PostgreSQL.
 	lockTraces
@@ -149,6 +152,9 @@ func Build(writes []*Write, traits *engine.Traits, traceMax int, conditional boo
 			if w.SideEffects != nil {
 				p.addSideEffects(w, traceMax)
 			}
+			if w.MayRecreate() {
+				p.addAs(requireUndeletedText, requireUndeleted, nil, TokenRange(Tombstone(w.ID, w.Created))...)
+			}
 		case KindAckOutbox:
 			p.addSeqs(ackOutbox, w.Seqs)
 		case KindAckSpawns:
@@ -212,6 +218,7 @@ func Build(writes []*Write, traits *engine.Traits, traceMax int, conditional boo
 		p.emitSQLiteOptimistic()
 	}
 	p.emitClaims()
+	p.emit(requireUndeleted)
 	p.emitApplication()
 	return p
 }
@@ -333,7 +340,11 @@ func (p *Plan) addSideEffects(w *Write, traceMax int) {
 		p.add(fire, w, engine.Text(t.Path), engine.Float(t.At))
 	}
 	if w.Processed.Event != "" {
-		p.add(processed, w, engine.Text(w.Processed.Event), engine.Int(w.Processed.At))
+		s := processed
+		if w.Processed.MustBeNew && p.form == &sqliteOptimistic {
+			s = processedNew
+		}
+		p.add(s, w, engine.Text(w.Processed.Event), engine.Int(w.Processed.At))
 	}
 	for _, r := range w.Replies {
 		p.add(reply, w, engine.Text(r.Call), engine.Int(r.Expires), engine.Text(r.Data))
@@ -385,9 +396,9 @@ func (p *Plan) addSwaps(commits []*Write) {
 		id, token, summary, data := engine.Text(w.ID), engine.Text(w.Token), engine.Text(w.Summary), engine.Text(w.Data)
 		switch {
 		case w.Base == 0:
-			p.addSwap(create, w, id, engine.Text(w.Definition), token, engine.Int(w.Created), engine.Int(w.Moved), engine.Text(w.List), summary, data)
+			p.addSwap(create, w, id, engine.Text(w.Definition), token, engine.Int(w.Created), engine.Int(w.Moved), engine.Text(w.List), summary, data, engine.Int(w.Version))
 		case w.Relist:
-			p.addSwap(relist, w, id, w.expectedVersion(&expected, len(p.commits)), token, summary, data, engine.Text(w.Definition), engine.Text(w.List), engine.Int(w.Moved))
+			p.addSwap(relist, w, id, w.expectedVersion(&expected, len(p.commits)), token, summary, data, engine.Text(w.Definition), engine.Text(w.List), engine.Int(w.Moved), engine.Int(w.Version))
 		default:
 			p.addSwap(update, w, id, w.expectedVersion(&expected, len(p.commits)), token, summary, data)
 		}

@@ -47,30 +47,31 @@ const (
 
 	isBaseOfText = `executions.id` + equalsRowID + ` AND (w.at=executions.version||':'||executions.commit_token OR w.at=executions.version::text)`
 
-	relistColumns = `version=executions.version+1,quorate_before=executions.commit_token,commit_token=w.token,quorate_listed=executions.version+1,` +
+	relistColumns = `version=w.stored,quorate_before=executions.commit_token,commit_token=w.token,quorate_listed=w.stored,` +
 		`quorate_summary=w.summary,data=w.data,definition_id=w.definition,quorate_list=w.list,quorate_moved=w.moved,quorate_tx=pg_current_xact_id()`
 
-	createExecutions = `WITH w(id,definition,token,created,moved,list,summary,data) AS (VALUES {(?,?,?,?,?,?,?,?)})` +
+	createExecutions = `WITH w(id,definition,token,created,moved,list,summary,data,stored) AS (VALUES {(?,?,?,?,?,?,?,?,?)})` +
 		` INSERT INTO executions(id,definition_id,version,commit_token,quorate_created,quorate_moved,quorate_list,quorate_listed,quorate_summary,data,quorate_tx)` +
-		` SELECT w.id,w.definition,1,w.token,w.created,w.moved,w.list,1,w.summary,w.data,pg_current_xact_id() FROM w`
-	relistExecutions = `WITH w(id,at,token,summary,data,definition,list,moved) AS (VALUES {(?,?,?,?,?,?,?,?)})` +
+		` SELECT w.id,w.definition,w.stored,w.token,w.created,w.moved,w.list,w.stored,w.summary,w.data,pg_current_xact_id() FROM w`
+	relistExecutions = `WITH w(id,at,token,summary,data,definition,list,moved,stored) AS (VALUES {(?,?,?,?,?,?,?,?,?)})` +
 		` UPDATE executions SET ` + relistColumns + ` FROM w WHERE ` + isBaseOfText
 )
 
 var postgresConditional = form{
 	create: NewText("create", createExecutions+` ON CONFLICT(id) DO NOTHING RETURNING id`).
 		withSingleRow(`INSERT INTO executions(id,definition_id,version,commit_token,quorate_created,quorate_moved,quorate_list,quorate_listed,quorate_summary,data,quorate_tx)` +
-			` VALUES(?1,?2,1,?3,?4,?5,?6,1,?7,?8,pg_current_xact_id()) ON CONFLICT(id) DO NOTHING`),
+			` VALUES(?1,?2,?9,?3,?4,?5,?6,?9,?7,?8,pg_current_xact_id()) ON CONFLICT(id) DO NOTHING`),
 	relist: NewText("relist", relistExecutions+` RETURNING executions.id`).
-		withSingleRow(`UPDATE executions SET version=version+1,quorate_before=commit_token,commit_token=?3,quorate_listed=version+1,` +
+		withSingleRow(`UPDATE executions SET version=?9,quorate_before=commit_token,commit_token=?3,quorate_listed=?9,` +
 			`quorate_summary=?4,data=?5,definition_id=?6,quorate_list=?7,quorate_moved=?8,quorate_tx=pg_current_xact_id()` +
 			` WHERE id=?1 AND (?2=version||':'||commit_token OR ?2=version::text)`),
-	createTaking: NewText("create", `WITH w(id,definition,token,created,moved,list,summary,data,takes,fingerprints) AS (VALUES {(?,?,?,?,?,?,?,?,?,?)})`+
+	createTaking: NewText("create", `WITH w(id,definition,token,created,moved,list,summary,data,stored,takes,fingerprints) AS (VALUES {(?,?,?,?,?,?,?,?,?,?,?)})`+
 		` INSERT INTO executions(id,definition_id,version,commit_token,quorate_created,quorate_moved,quorate_list,quorate_listed,quorate_summary,data,quorate_tx)`+
-		` SELECT w.id,w.definition,1,w.token,w.created,w.moved,w.list,1,w.summary,w.data,pg_current_xact_id() FROM w WHERE `+eventsExist+` ON CONFLICT(id) DO NOTHING RETURNING id`),
+		` SELECT w.id,w.definition,w.stored,w.token,w.created,w.moved,w.list,w.stored,w.summary,w.data,pg_current_xact_id() FROM w WHERE `+eventsExist+` ON CONFLICT(id) DO NOTHING RETURNING id`),
 	relistAhead: NewText(aheadName, relistAheadPostgres+` RETURNING executions.id`),
-	relistTaking: NewText("relist", `WITH w(id,at,token,summary,data,definition,list,moved,fires,takes,fingerprints) AS (VALUES {(?,?,?,?,?,?,?,?,?,?,?)})`+
+	relistTaking: NewText("relist", `WITH w(id,at,token,summary,data,definition,list,moved,stored,fires,takes,fingerprints,new_event) AS (VALUES {(?,?,?,?,?,?,?,?,?,?,?,?,?)})`+
 		` UPDATE executions SET `+relistColumns+` FROM w WHERE `+isBaseOfText+` AND `+eventsExist+
+		` AND (w.new_event='' OR (SELECT 1 FROM processed_events p WHERE p.execution_id=w.id AND p.event_id=w.new_event LIMIT 1) IS NULL)`+
 		` AND (w.fires='[]' OR NOT EXISTS(SELECT 1 FROM json_array_elements(w.fires::json) f(timer) WHERE NOT EXISTS(SELECT 1 FROM timers t`+
 		` WHERE t.execution_id=w.id AND t.path=f.timer->>0 AND t.fire_at=(f.timer->>1)::float8))) RETURNING executions.id`),
 
@@ -140,24 +141,24 @@ func (p *Plan) emitPostgres() {
 	for _, w := range sorted {
 		id, token, summary, data := engine.Text(w.ID), engine.Text(w.Token), engine.Text(w.Summary), engine.Text(w.Data)
 		definition, list := engine.Text(w.Definition), engine.Text(w.List)
-		created, moved := engine.Int(w.Created), engine.Int(w.Moved)
+		created, moved, stored := engine.Int(w.Created), engine.Int(w.Moved), engine.Int(w.Version)
 		version := w.expectedVersion(&expected, len(p.commits))
 		if n, ok := version.Int(); ok {
 			version = engine.Text(strconv.FormatInt(n, 10)) // All values of a column must have the same type.
 		}
 		switch {
 		case w.Base == 0 && w.Consumes() && p.IsPostgresOptimistic():
-			p.addSwap(createTaking, w, id, definition, token, created, moved, list, summary, data)
+			p.addSwap(createTaking, w, id, definition, token, created, moved, list, summary, data, stored)
 		case w.Base == 0 && w.Consumes():
-			p.addSwap(createTaking, w, id, definition, token, created, moved, list, summary, data, seqArray(w.Takes), fingerprintArray(w.Takes))
+			p.addSwap(createTaking, w, id, definition, token, created, moved, list, summary, data, stored, seqArray(w.Takes), fingerprintArray(w.Takes))
 		case w.Base == 0:
-			p.addSwap(create, w, id, definition, token, created, moved, list, summary, data)
+			p.addSwap(create, w, id, definition, token, created, moved, list, summary, data, stored)
 		case w.IsAhead():
-			p.addSwap(relistAhead, w, id, version, token, summary, data, definition, list, moved, engine.Int(w.Ahead.Known), engine.Int(w.Ahead.Due))
+			p.addSwap(relistAhead, w, id, version, token, summary, data, definition, list, moved, stored, engine.Int(w.Ahead.Known), engine.Int(w.Ahead.Due))
 		case w.Consumes() && !p.IsPostgresOptimistic():
-			p.addSwap(relistTaking, w, id, version, token, summary, data, definition, list, moved, w.firesJSON(), seqArray(w.Takes), fingerprintArray(w.Takes))
+			p.addSwap(relistTaking, w, id, version, token, summary, data, definition, list, moved, stored, w.firesJSON(), seqArray(w.Takes), fingerprintArray(w.Takes), w.newEvent())
 		default:
-			p.addSwap(relist, w, id, version, token, summary, data, definition, list, moved)
+			p.addSwap(relist, w, id, version, token, summary, data, definition, list, moved, stored)
 		}
 	}
 	p.addLocks()
@@ -171,6 +172,14 @@ func (p *Plan) emitPostgres() {
 	p.emitSwaps(relistTaking, nil)
 	p.emit(deleteTimer, appendTrace, trimAppended, sendToken, sendUnchecked, sendOnce, unstored, sendKeyed, markEvent, checkpoint, appendStream, trimStream, deferEvent, take, replyDropped, dropEvents,
 		fire, appendOutbox, processed, cancel, schedule, spawn, trace, trim, stop, send, reply, label, child, requireEvent, requireStreamEnd, journal, earlierJob, trimEarlier)
+}
+
+// newEvent is the event that the commit requires to be unprocessed, or an empty text.
+func (w *Write) newEvent() engine.Value {
+	if !w.Processed.MustBeNew {
+		return engine.Text("")
+	}
+	return engine.Text(w.Processed.Event)
 }
 
 // firesJSON is the list of a commit's fired timers in one parameter.

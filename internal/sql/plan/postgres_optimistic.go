@@ -43,7 +43,7 @@ func suitsPostgresOptimistic(writes []*Write, traits *engine.Traits) bool {
 		}
 		hasCommits = true
 		if w.SideEffects != nil {
-			if len(w.Fires) > 0 {
+			if len(w.Fires) > 0 || w.Processed.MustBeNew {
 				return false
 			}
 			handlesEvents = handlesEvents || len(w.Takes)+len(w.Journal)+len(w.RequiredEvents) > 0

@@ -25,7 +25,7 @@ var (
 
 const (
 	loadColumns     = `e.version AS version,e.commit_token AS token,e.definition_id AS definition,e.quorate_created AS created,e.quorate_moved AS moved,e.data AS data`
-	readBackColumns = `e.version AS version,e.commit_token AS token,e.quorate_before AS before,e.quorate_created AS created`
+	readBackColumns = `e.version AS version,e.commit_token AS token,e.quorate_before AS before,e.quorate_created AS created,e.definition_id AS definition`
 )
 
 // loadForEvent returns the text that finds executions by the given condition on their id.

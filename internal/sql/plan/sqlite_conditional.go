@@ -22,7 +22,7 @@ const clearLost = `DELETE FROM quorate_lost WHERE true`
 var listLost = engine.Statement{Name: "lost", SQL: `UPDATE quorate_lost SET id=id RETURNING id`, Returning: true}
 
 // loseStatements find the losers. Each adds those that the earlier ones have not found.
-var loseStatements = []statement{loseExecutions, loseTimers, loseEvents, ahead}
+var loseStatements = []statement{loseExecutions, loseTimers, loseEvents, loseProcessed, ahead}
 
 var sqliteConditional = form{
 	loseExecutions: NewText("lose", `WITH w(id,at) AS (VALUES {(?,?)}) INSERT INTO quorate_lost(id) SELECT w.id FROM w WHERE `+
@@ -37,19 +37,15 @@ var sqliteConditional = form{
 	loseEvents: NewText("lose", `WITH w(id,seq,fingerprint) AS (VALUES {(?,?,?)}) INSERT INTO quorate_lost(id) SELECT w.id FROM w WHERE `+
 		`NOT EXISTS(SELECT 1 FROM quorate_inbox i WHERE i.seq=w.seq AND i.execution_id=w.id AND instr(i.event,w.fingerprint)>0) ON CONFLICT(id) DO NOTHING`).withID().
 		withSingleRow(`INSERT INTO quorate_lost(id) SELECT ?1 WHERE NOT EXISTS(SELECT 1 FROM quorate_inbox WHERE seq=?2 AND execution_id=?1 AND instr(event,?3)>0) ON CONFLICT(id) DO NOTHING`),
+	loseProcessed: NewText("lose", `WITH w(id,event) AS (VALUES {(?,?)}) INSERT INTO quorate_lost(id) SELECT w.id FROM w WHERE `+
+		`EXISTS(SELECT 1 FROM processed_events p WHERE p.execution_id=w.id AND p.event_id=w.event) ON CONFLICT(id) DO NOTHING`).withID(),
 
-	create: NewText("create",
-		`WITH w(id,definition,token,created,moved,list,summary,data) AS (VALUES {(?,?,?,?,?,?,?,?)})`+
-			` INSERT INTO executions(id,definition_id,version,commit_token,quorate_created,quorate_moved,quorate_list,quorate_listed,quorate_summary,data)`+
-			` SELECT w.id,w.definition,1,w.token,w.created,w.moved,w.list,1,w.summary,w.data FROM w WHERE `+isNotLost+` ON CONFLICT(id) DO NOTHING`),
+	create: NewText("create", createSQLite+` WHERE `+isNotLost+` ON CONFLICT(id) DO NOTHING`),
 	update: NewText("update",
 		`WITH w(id,at,token,summary,data) AS (VALUES {(?,?,?,?,?)})`+
 			` UPDATE executions SET version=executions.version+1,quorate_before=executions.commit_token,commit_token=w.token,`+
 			`quorate_listed=executions.version+1,quorate_summary=w.summary,data=w.data FROM w WHERE `+isBase+` AND `+isNotLost),
-	relist: NewText("relist",
-		`WITH w(id,at,token,summary,data,definition,list,moved) AS (VALUES {(?,?,?,?,?,?,?,?)})`+
-			` UPDATE executions SET version=executions.version+1,quorate_before=executions.commit_token,commit_token=w.token,`+
-			`quorate_listed=executions.version+1,quorate_summary=w.summary,data=w.data,definition_id=w.definition,quorate_list=w.list,quorate_moved=w.moved FROM w WHERE `+isBase+` AND `+isNotLost),
+	relist: NewText("relist", relistSQLite+` AND `+isNotLost),
 
 	take: NewText("take", `WITH w(id,seq) AS (VALUES {(?,?)}) DELETE FROM quorate_inbox WHERE seq IN (SELECT w.seq FROM w WHERE `+isNotLost+`)`).withID(),
 	stop: NewText("stop", `WITH w(id,name) AS (VALUES {(?,?)}) DELETE FROM quorate_inbox WHERE seq IN (SELECT i.seq`+
@@ -99,6 +95,9 @@ func (p *Plan) emitSQLiteConditional() {
 			}
 			for _, row := range w.Takes {
 				p.add(loseEvents, w, engine.Int(row.Seq), engine.Text(row.Fingerprint))
+			}
+			if w.Processed.MustBeNew {
+				p.add(loseProcessed, w, engine.Text(w.Processed.Event))
 			}
 		}
 	}

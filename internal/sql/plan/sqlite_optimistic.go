@@ -21,19 +21,16 @@ const isBase = `executions.id=w.id AND (w.at=executions.version||':'||executions
 
 var sqliteOptimistic = form{
 	// Assigning to an indexed column writes a page of the index even if the value is unchanged. So update leaves
-	// definition, list and moved alone, and relist is used if they may have changed.
-	create: NewText("create", insertExecutions),
+	// definition, list and moved alone, and relist is used if they may have changed. Only relist can skip versions.
+	create: createText(),
 	update: NewText("update",
 		`WITH w(id,at,token,summary,data) AS (VALUES {(?,?,?,?,?)})`+
 			` UPDATE executions SET version=executions.version+1,quorate_before=executions.commit_token,commit_token=w.token,`+
 			`quorate_listed=executions.version+1,quorate_summary=w.summary,data=w.data FROM w WHERE `+isBase).
 		withSingleRow(`UPDATE executions SET version=version+1,quorate_before=commit_token,commit_token=?3,quorate_listed=version+1,quorate_summary=?4,data=?5` +
 			` WHERE id=?1 AND (?2=version||':'||commit_token OR ?2=version)`),
-	relist: NewText("relist",
-		`WITH w(id,at,token,summary,data,definition,list,moved) AS (VALUES {(?,?,?,?,?,?,?,?)})`+
-			` UPDATE executions SET version=executions.version+1,quorate_before=executions.commit_token,commit_token=w.token,`+
-			`quorate_listed=executions.version+1,quorate_summary=w.summary,data=w.data,definition_id=w.definition,quorate_list=w.list,quorate_moved=w.moved FROM w WHERE `+isBase).
-		withSingleRow(`UPDATE executions SET version=version+1,quorate_before=commit_token,commit_token=?3,quorate_listed=version+1,quorate_summary=?4,data=?5,` +
+	relist: NewText("relist", relistSQLite).
+		withSingleRow(`UPDATE executions SET version=?9,quorate_before=commit_token,commit_token=?3,quorate_listed=?9,quorate_summary=?4,data=?5,` +
 			`definition_id=?6,quorate_list=?7,quorate_moved=?8 WHERE id=?1 AND (?2=version||':'||commit_token OR ?2=version)`),
 
 	// A restored database reuses sequence numbers, so the event's execution and fingerprint must match too.
@@ -45,7 +42,8 @@ var sqliteOptimistic = form{
 	send:         NewText("send", insertEvents).Chunked(),
 	fire:         NewText("fire", `DELETE FROM timers WHERE (execution_id,path,fire_at) IN (VALUES {(?,?,?)})`).withID(),
 	appendOutbox: NewText("emit", `INSERT INTO outbox(target_id,event) VALUES {(?,?)}`),
-	processed:    NewText("processed", `INSERT INTO processed_events(execution_id,event_id,quorate_at) VALUES {(?,?,?)} ON CONFLICT(execution_id,event_id) DO NOTHING`).withID(),
+	processed:    NewText("processed", insertProcessed).withID(),
+	processedNew: NewText("processed", insertProcessed).withID(),
 	cancel:       NewText("cancel", `DELETE FROM timers WHERE (execution_id,path) IN (VALUES {(?,?)})`).withID(),
 	schedule: NewText("schedule", `INSERT INTO timers(execution_id,path,fire_at) VALUES {(?,?,?)}`+
 		` ON CONFLICT(execution_id,path) DO UPDATE SET fire_at=excluded.fire_at`).withID(),
@@ -88,12 +86,24 @@ var sqliteOptimistic = form{
 // the id as a blob.
 const isSameEvent = `w.id IN ('',CAST(execution_id AS TEXT)) AND instr(event,w.fingerprint)>0`
 
-const insertExecutions = `INSERT INTO executions(id,definition_id,version,commit_token,quorate_created,quorate_moved,quorate_list,quorate_listed,quorate_summary,data)` +
-	` VALUES {(?,?,1,?,?,?,?,1,?,?)} ON CONFLICT(id) DO NOTHING`
+const (
+	insertExecutions = `INSERT INTO executions(id,definition_id,version,commit_token,quorate_created,quorate_moved,quorate_list,quorate_listed,quorate_summary,data)`
+	createSQLite     = `WITH w(id,definition,token,created,moved,list,summary,data,stored) AS (VALUES {(?,?,?,?,?,?,?,?,?)}) ` + insertExecutions +
+		` SELECT w.id,w.definition,w.stored,w.token,w.created,w.moved,w.list,w.stored,w.summary,w.data FROM w`
+	relistSQLite = `WITH w(id,at,token,summary,data,definition,list,moved,stored) AS (VALUES {(?,?,?,?,?,?,?,?,?)})` +
+		` UPDATE executions SET version=w.stored,quorate_before=executions.commit_token,commit_token=w.token,` +
+		`quorate_listed=w.stored,quorate_summary=w.summary,data=w.data,definition_id=w.definition,quorate_list=w.list,quorate_moved=w.moved FROM w WHERE ` + isBase
+	insertProcessed = `INSERT INTO processed_events(execution_id,event_id,quorate_at) VALUES {(?,?,?)} ON CONFLICT(execution_id,event_id) DO NOTHING`
+)
+
+func createText() *Text {
+	return NewText("create", createSQLite+` WHERE true ON CONFLICT(id) DO NOTHING`).
+		withSingleRow(insertExecutions + ` VALUES(?1,?2,?9,?3,?4,?5,?6,?9,?7,?8) ON CONFLICT(id) DO NOTHING`)
+}
 
 // createInChunks is cheaper than a statement per row, but one loser aborts the batch. It is therefore used only if
 // [ConflictAbortsBatch] is true anyway.
-var createInChunks = NewText("create", insertExecutions).Chunked()
+var createInChunks = createText().Chunked()
 
 const insertEvents = `INSERT INTO quorate_inbox(definition_id,execution_id,slot,due,name,event) VALUES {(?,?,?,?,?,?)}`
 
@@ -175,7 +185,7 @@ func (p *Plan) emitSQLiteOptimistic() {
 			}
 		})
 	}
-	for _, s := range [...]statement{take, fire} {
+	for _, s := range [...]statement{take, fire, processedNew} {
 		if r := p.rowsOf(s); len(r.Args) > 0 {
 			for from := 0; from < r.Len(); {
 				st := r.nextStatement(from, p.traits)

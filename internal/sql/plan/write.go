@@ -42,6 +42,7 @@ const (
 	KindDrop
 	KindCheckpoint
 	KindAppend
+	KindDelete // planned by package cleanup, and never part of a [Plan]
 
 	numKinds
 )
@@ -51,6 +52,7 @@ type Commit struct {
 	Base       int64  // the version it was built on, 0 to create
 	BaseToken  string // the token of that version, if BaseKnown
 	BaseKnown  bool
+	Version    int64 // the version to store; above Base+1 only if Base is 0 or Relist is set
 	Relist     bool  // the indexed columns, Definition, List and Moved, may change
 	Created    int64 // when the execution was created, in microseconds since 1970; 0 if that is not known
 	Moved      int64 // the time by which lists sort the execution, in microseconds since 1970
@@ -110,6 +112,8 @@ type Child struct {
 type Processed struct {
 	Event string
 	At    int64
+	// MustBeNew makes the commit lose if the row exists.
+	MustBeNew bool
 }
 
 // Label is a text by which the execution is found.
@@ -207,8 +211,11 @@ type SeqRange struct {
 	Len   int
 }
 
-// Consumes reports whether the commit handles events or timers, and therefore loses if they are gone.
-func (c *Commit) Consumes() bool { return c.SideEffects != nil && len(c.Fires)+len(c.Takes) > 0 }
+// Consumes reports whether the commit handles events or timers, and therefore loses if they are gone or
+// already processed.
+func (c *Commit) Consumes() bool {
+	return c.SideEffects != nil && (len(c.Fires)+len(c.Takes) > 0 || c.Processed.MustBeNew)
+}
 
 // countSideRows returns how many rows a commit writes beside the state.
 func (c *Commit) countSideRows() int {

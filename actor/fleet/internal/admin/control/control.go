@@ -220,6 +220,7 @@ func (o Operator) commitStep(ctx context.Context, s *effects.Step) error {
 
 // Commit stores a commit as a write of an operator's change.
 func (o Operator) Commit(ctx context.Context, c *store.Commit) error {
+	hidden.Of(c).ReloadsAfterConflict = true
 	return overtime.Submit(ctx, func() *actor.CommitFuture { return o.Store.Commit(ctx, c) })
 }
 

@@ -78,9 +78,7 @@ func (o Operator) Delete(ctx context.Context, it store.Summary, onlyOver bool) e
 		return err
 	}
 	listed := &store.Execution{ID: it.ID, Version: it.Version}
-	if err := deleteUntilKnown(ctx, func(ctx context.Context) error {
-		return hidden.Of(o.Store.Sync()).Delete(ctx, listed, o.SparesFailedJobs)
-	}); err != nil {
+	if err := deleteUntilKnown(ctx, func(ctx context.Context) error { return o.deleteIfThere(ctx, listed) }); err != nil {
 		return err
 	}
 	// These errors are not wrapped: they must not read as "nothing has happened".
@@ -169,4 +167,16 @@ func (o Operator) loadOrNil(ctx context.Context, id string) (*store.Execution, e
 		return nil, nil
 	}
 	return x, err
+}
+
+// deleteIfThere is the store's Delete for a change that may be repeated, so a missing execution is no error.
+func (o Operator) deleteIfThere(ctx context.Context, x *store.Execution) error {
+	w, err := hidden.Of(o.Store.Sync()).PrepareDelete(ctx, x, o.SparesFailedJobs)
+	if err == nil {
+		o.Store.Sync().Apply(ctx, []*store.Write{w}, func(_ int, result error) { err = result })
+	}
+	if errors.Is(err, store.ErrNotFound) {
+		return nil
+	}
+	return err
 }

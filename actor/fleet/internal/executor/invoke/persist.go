@@ -62,6 +62,7 @@ func (t *Task) Commit(c *store.Commit) (store.Committed, error) { return t.await
 // submit sends c once, without waiting for it.
 func (t *Task) submit(c *store.Commit) *actor.CommitFuture {
 	t.ChooseTransaction(c)
+	hidden.Of(c).ReloadsAfterConflict = true
 	return t.Process.Store.Commit(t.Ctx, c)
 }
 

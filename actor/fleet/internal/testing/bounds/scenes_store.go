@@ -5,7 +5,9 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/internal/sql/rivals"
+	"github.com/quorate/quorate/internal/testing/wire"
 	"github.com/quorate/quorate/store"
+	"github.com/quorate/quorate/store/engine"
 )
 
 // playStore uses the store without a fleet.
@@ -36,6 +38,8 @@ func (w *world) playStore() {
 	w.ok(s.AckOutbox(ctx, must(s.PendingOutbox(ctx, store.OutboxQuery{}))[0].Seq))
 	w.ok(s.AckSpawn(ctx, must(s.PendingSpawns(ctx, store.SpawnQuery{}))[0].Seq))
 
+	w.playLostCreation()
+
 	w.scene("outbox of one target")
 	must(s.PendingOutbox(ctx, store.OutboxQuery{Target: "plain"}))
 
@@ -50,6 +54,28 @@ func (w *world) playStore() {
 	}
 	must(s.Count(ctx, store.ListQuery{DefinitionID: "other", Status: failed, MovedSince: time.Now().Add(-40 * day), Limit: 100}))
 	must(s.List(ctx, store.ListQuery{DefinitionID: "other", Status: failed, MovedSince: time.Now().Add(-day)}))
+}
+
+// playLostCreation resends a creation, repeats an event, and deletes the execution twice.
+func (w *world) playLostCreation() {
+	link := &wire.Wire{Engine: w.eng}
+	s := must(store.New(w.ctx, link, store.WithLogger(quiet)))
+	link.OnWrite(func([]engine.Statement, wire.Request) ([]engine.Result, error) {
+		link.OnWrite(nil)
+		return nil, wire.ErrLost
+	})
+	x := must(s.Commit(w.ctx, &store.Commit{Execution: store.NewExecution("plain"), ProcessedEvent: "e1"})).Execution()
+	_, err := s.Update(w.ctx, x.ID, func(c *store.Commit) error {
+		c.ProcessedEvent = "e1"
+		return nil
+	})
+	if !errors.Is(err, store.ErrGone) {
+		w.Errorf("the same event again: %v", err)
+	}
+	w.ok(s.Delete(w.ctx, x))
+	if err := s.Delete(w.ctx, x); !errors.Is(err, store.ErrNotFound) {
+		w.Errorf("the same deletion again: %v", err)
+	}
 }
 
 // playTurns requests a turn on a busy execution, and withdraws the request.

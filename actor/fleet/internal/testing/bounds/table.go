@@ -26,7 +26,7 @@ func table(n int) []bound {
 
 func commits() []bound {
 	return slices.Concat(
-		byKey(0, "load", "load for event", "is processed", "look", "need", "replies", "unreadable execution", "SELECT quorate_schema", "SELECT quorate_migrations"),
+		byKey(0, "load", "load for event", "is processed", "look", "need", "deleted", "undeleted", "replies", "unreadable execution", "SELECT quorate_schema", "SELECT quorate_migrations"),
 		byKey(1, "create", "relist", "emit", "processed", "schedule", "cancel", "fire", "spawn", "trace", "trim", "label", "journal", "reply",
 			"stop", "sent", "defer", "mark event", "checkpoint", "ack outbox", "ack spawns", "delete timer", "child"),
 		byKey(2, "free key"),
@@ -183,7 +183,6 @@ func cleanUp() []bound {
 		is("waiting messages", 6000, 0, "a page of 5,000"),
 		is("forget", few, 6, "the losers of the last batch").rare(),
 		is("backlog", 11_000, 0, "a page of 5,000"),
-		is("definition", few, 0, "its key"),
 		is("reusable executions", few, 0, "its keys").rare(),
 		is("expired executions", 10_000, 0, "a page of 512, or up to 2,048 when behind"),
 		is("waiting children", 6000, 0, "a page of 5,000"),

@@ -3112,11 +3112,11 @@ DELETE FROM spawns WHERE seq IN (?);
 DELETE FROM spawns WHERE seq=?1;
 
 -- ahead
-WITH w(id,at,token,summary,data,definition,list,moved,known,due) AS (
-  SELECT unnest((SELECT ?)),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?)
+WITH w(id,at,token,summary,data,definition,list,moved,stored,known,due) AS (
+  SELECT unnest((SELECT ?)),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?)
 )
 UPDATE executions
-SET version=executions.version+1,quorate_before=executions.commit_token,commit_token=w.token,quorate_listed=executions.version+1,
+SET version=w.stored,quorate_before=executions.commit_token,commit_token=w.token,quorate_listed=w.stored,
   quorate_summary=w.summary,data=w.data,definition_id=w.definition,quorate_list=w.list,quorate_moved=w.moved,
   quorate_tx=pg_current_xact_id()
 FROM w
@@ -3130,11 +3130,11 @@ WHERE executions.id=ANY(ARRAY[w.id])
 RETURNING executions.id;
 
 -- ahead
-WITH w(id,at,token,summary,data,definition,list,moved,known,due) AS (
-  SELECT unnest((SELECT ?)),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?)
+WITH w(id,at,token,summary,data,definition,list,moved,stored,known,due) AS (
+  SELECT unnest((SELECT ?)),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?)
 )
 UPDATE executions
-SET version=executions.version+1,quorate_before=executions.commit_token,commit_token=w.token,quorate_listed=executions.version+1,
+SET version=w.stored,quorate_before=executions.commit_token,commit_token=w.token,quorate_listed=w.stored,
   quorate_summary=w.summary,data=w.data,definition_id=w.definition,quorate_list=w.list,quorate_moved=w.moved,
   quorate_tx=pg_current_xact_id()
 FROM w
@@ -3147,9 +3147,9 @@ WHERE executions.id=ANY(ARRAY[w.id])
   );
 
 -- ahead
-WITH w(id,at,token,summary,data,definition,list,moved,known,due) AS (VALUES (?,?,?,?,?,?,?,?,?,?))
+WITH w(id,at,token,summary,data,definition,list,moved,stored,known,due) AS (VALUES (?,?,?,?,?,?,?,?,?,?,?))
 UPDATE executions
-SET version=executions.version+1,quorate_before=executions.commit_token,commit_token=w.token,quorate_listed=executions.version+1,
+SET version=w.stored,quorate_before=executions.commit_token,commit_token=w.token,quorate_listed=w.stored,
   quorate_summary=w.summary,data=w.data,definition_id=w.definition,quorate_list=w.list,quorate_moved=w.moved,
   quorate_tx=pg_current_xact_id()
 FROM w
@@ -3163,9 +3163,9 @@ WHERE executions.id=ANY(ARRAY[w.id])
 RETURNING executions.id;
 
 -- ahead
-WITH w(id,at,token,summary,data,definition,list,moved,known,due) AS (VALUES (?,?,?,?,?,?,?,?,?,?))
+WITH w(id,at,token,summary,data,definition,list,moved,stored,known,due) AS (VALUES (?,?,?,?,?,?,?,?,?,?,?))
 UPDATE executions
-SET version=executions.version+1,quorate_before=executions.commit_token,commit_token=w.token,quorate_listed=executions.version+1,
+SET version=w.stored,quorate_before=executions.commit_token,commit_token=w.token,quorate_listed=w.stored,
   quorate_summary=w.summary,data=w.data,definition_id=w.definition,quorate_list=w.list,quorate_moved=w.moved,
   quorate_tx=pg_current_xact_id()
 FROM w
@@ -7339,47 +7339,47 @@ SELECT count(*) AS n FROM (SELECT seq FROM spawns ORDER BY seq LIMIT ?) q;
 INSERT INTO executions(
   id,definition_id,version,commit_token,quorate_created,quorate_moved,quorate_list,quorate_listed,quorate_summary,data,quorate_tx
 )
-VALUES(?1,?2,1,?3,?4,?5,?6,1,?7,?8,pg_current_xact_id())
+VALUES(?1,?2,?9,?3,?4,?5,?6,?9,?7,?8,pg_current_xact_id())
 ON CONFLICT(id) DO NOTHING;
 
 -- create
-WITH w(id,definition,token,created,moved,list,summary,data) AS (
-  SELECT unnest((SELECT ?)),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?)
+WITH w(id,definition,token,created,moved,list,summary,data,stored) AS (
+  SELECT unnest((SELECT ?)),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?)
 )
 INSERT INTO executions(
   id,definition_id,version,commit_token,quorate_created,quorate_moved,quorate_list,quorate_listed,quorate_summary,data,quorate_tx
 )
-SELECT w.id,w.definition,1,w.token,w.created,w.moved,w.list,1,w.summary,w.data,pg_current_xact_id()
+SELECT w.id,w.definition,w.stored,w.token,w.created,w.moved,w.list,w.stored,w.summary,w.data,pg_current_xact_id()
 FROM w
 ON CONFLICT(id) DO NOTHING
 RETURNING id;
 
 -- create
-WITH w(id,definition,token,created,moved,list,summary,data) AS (
-  SELECT unnest((SELECT ?)),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?)
+WITH w(id,definition,token,created,moved,list,summary,data,stored) AS (
+  SELECT unnest((SELECT ?)),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?)
 )
 INSERT INTO executions(
   id,definition_id,version,commit_token,quorate_created,quorate_moved,quorate_list,quorate_listed,quorate_summary,data,quorate_tx
 )
-SELECT w.id,w.definition,1,w.token,w.created,w.moved,w.list,1,w.summary,w.data,pg_current_xact_id()
+SELECT w.id,w.definition,w.stored,w.token,w.created,w.moved,w.list,w.stored,w.summary,w.data,pg_current_xact_id()
 FROM w;
 
 -- create
-WITH w(id,definition,token,created,moved,list,summary,data) AS (VALUES (?,?,?,?,?,?,?,?))
+WITH w(id,definition,token,created,moved,list,summary,data,stored) AS (VALUES (?,?,?,?,?,?,?,?,?))
 INSERT INTO executions(
   id,definition_id,version,commit_token,quorate_created,quorate_moved,quorate_list,quorate_listed,quorate_summary,data,quorate_tx
 )
-SELECT w.id,w.definition,1,w.token,w.created,w.moved,w.list,1,w.summary,w.data,pg_current_xact_id()
+SELECT w.id,w.definition,w.stored,w.token,w.created,w.moved,w.list,w.stored,w.summary,w.data,pg_current_xact_id()
 FROM w;
 
 -- create
-WITH w(id,definition,token,created,moved,list,summary,data,takes,fingerprints) AS (
-  SELECT unnest((SELECT ?)),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?)
+WITH w(id,definition,token,created,moved,list,summary,data,stored,takes,fingerprints) AS (
+  SELECT unnest((SELECT ?)),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?)
 )
 INSERT INTO executions(
   id,definition_id,version,commit_token,quorate_created,quorate_moved,quorate_list,quorate_listed,quorate_summary,data,quorate_tx
 )
-SELECT w.id,w.definition,1,w.token,w.created,w.moved,w.list,1,w.summary,w.data,pg_current_xact_id()
+SELECT w.id,w.definition,w.stored,w.token,w.created,w.moved,w.list,w.stored,w.summary,w.data,pg_current_xact_id()
 FROM w
 WHERE CASE
   WHEN cardinality(w.takes::bigint[])=1
@@ -7398,11 +7398,11 @@ ON CONFLICT(id) DO NOTHING
 RETURNING id;
 
 -- create
-WITH w(id,definition,token,created,moved,list,summary,data,takes,fingerprints) AS (VALUES (?,?,?,?,?,?,?,?,?,?))
+WITH w(id,definition,token,created,moved,list,summary,data,stored,takes,fingerprints) AS (VALUES (?,?,?,?,?,?,?,?,?,?,?))
 INSERT INTO executions(
   id,definition_id,version,commit_token,quorate_created,quorate_moved,quorate_list,quorate_listed,quorate_summary,data,quorate_tx
 )
-SELECT w.id,w.definition,1,w.token,w.created,w.moved,w.list,1,w.summary,w.data,pg_current_xact_id()
+SELECT w.id,w.definition,w.stored,w.token,w.created,w.moved,w.list,w.stored,w.summary,w.data,pg_current_xact_id()
 FROM w
 WHERE CASE
   WHEN cardinality(w.takes::bigint[])=1
@@ -7464,9 +7464,6 @@ WHERE quorate_inbox.seq=ANY(ARRAY[w.seq])
   AND strpos(event,w.fingerprint)>0
   AND quorate_inbox.parked=0
   AND quorate_inbox.attempts<=w.attempts;
-
--- definition
-SELECT definition_id AS definition FROM executions WHERE id=?;
 
 -- definitions
 SELECT (
@@ -7623,6 +7620,15 @@ FROM executions e USING w
 WHERE e.id=ANY(ARRAY[w.id]) AND w.at IN (e.version||':'||e.commit_token,e.version::text);
 
 -- delete
+WITH w(id,at,receipt) AS (VALUES (?,?,?))
+INSERT INTO quorate_sent(token)
+SELECT w.receipt
+FROM w JOIN executions e ON e.id=ANY(ARRAY[w.id])
+WHERE w.at IN (e.version||':'||e.commit_token,e.version::text)
+ORDER BY w.id COLLATE "C" FOR UPDATE OF e
+ON CONFLICT(token) DO NOTHING;
+
+-- delete
 WITH w(own,id) AS (VALUES (?,?))
 DELETE
 FROM processed_events
@@ -7713,6 +7719,12 @@ WITH w(id,path,at) AS (VALUES (?,?,?))
 DELETE
 FROM timers t USING w
 WHERE t.execution_id=ANY(ARRAY[w.id]) AND t.path=w.path AND t.fire_at=ANY(ARRAY[w.at]);
+
+-- deleted
+WITH w(a,b) AS (VALUES (?,?))
+SELECT w.a AS prefix
+FROM w
+WHERE (SELECT 1 FROM quorate_sent s WHERE s.token>=w.a AND s.token<w.b LIMIT 1)=1;
 
 -- demand
 SELECT definition AS definition,executions AS executions FROM quorate_demand;
@@ -7976,6 +7988,9 @@ SELECT (SELECT CASE WHEN CAST(execution_id AS TEXT)=?2 THEN strpos(event,?3) END
 
 -- erase
 DELETE FROM quorate_sent WHERE token IN (?);
+
+-- erase
+INSERT INTO quorate_sent(token) VALUES (?) ON CONFLICT(token) DO NOTHING;
 
 -- erase
 UPDATE trace SET entry=? WHERE execution_id=? AND idx=? AND entry=?;
@@ -12221,7 +12236,8 @@ SET token=excluded.token;
 
 -- look
 WITH w(id) AS (VALUES (?))
-SELECT e.id AS id,e.version AS version,e.commit_token AS token,e.quorate_before AS before,e.quorate_created AS created
+SELECT e.id AS id,e.version AS version,e.commit_token AS token,e.quorate_before AS before,e.quorate_created AS created,
+  e.definition_id AS definition
 FROM w JOIN executions e ON e.id=ANY(ARRAY[w.id]);
 
 -- make due
@@ -13232,39 +13248,16 @@ WHERE (SELECT 1 FROM quorate_received r WHERE r.execution_id=w.id LIMIT 1)=1
 
 -- relist
 UPDATE executions
-SET version=version+1,quorate_before=commit_token,commit_token=?3,quorate_listed=version+1,quorate_summary=?4,data=?5,
-  definition_id=?6,quorate_list=?7,quorate_moved=?8,quorate_tx=pg_current_xact_id()
+SET version=?9,quorate_before=commit_token,commit_token=?3,quorate_listed=?9,quorate_summary=?4,data=?5,definition_id=?6,
+  quorate_list=?7,quorate_moved=?8,quorate_tx=pg_current_xact_id()
 WHERE id=?1 AND (?2=version||':'||commit_token OR ?2=version::text);
 
 -- relist
-WITH w(id,at,token,summary,data,definition,list,moved) AS (
-  SELECT unnest((SELECT ?)),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?)
-)
+WITH w(
+  id,at,token,summary,data,definition,list,moved,stored,fires,takes,fingerprints,new_event
+) AS (VALUES (?,?,?,?,?,?,?,?,?,?,?,?,?))
 UPDATE executions
-SET version=executions.version+1,quorate_before=executions.commit_token,commit_token=w.token,quorate_listed=executions.version+1,
-  quorate_summary=w.summary,data=w.data,definition_id=w.definition,quorate_list=w.list,quorate_moved=w.moved,
-  quorate_tx=pg_current_xact_id()
-FROM w
-WHERE executions.id=ANY(ARRAY[w.id]) AND (w.at=executions.version||':'||executions.commit_token OR w.at=executions.version::text)
-RETURNING executions.id;
-
--- relist
-WITH w(id,at,token,summary,data,definition,list,moved) AS (
-  SELECT unnest((SELECT ?)),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?)
-)
-UPDATE executions
-SET version=executions.version+1,quorate_before=executions.commit_token,commit_token=w.token,quorate_listed=executions.version+1,
-  quorate_summary=w.summary,data=w.data,definition_id=w.definition,quorate_list=w.list,quorate_moved=w.moved,
-  quorate_tx=pg_current_xact_id()
-FROM w
-WHERE executions.id=ANY(ARRAY[w.id]) AND (w.at=executions.version||':'||executions.commit_token OR w.at=executions.version::text);
-
--- relist
-WITH w(id,at,token,summary,data,definition,list,moved,fires,takes,fingerprints) AS (
-  SELECT unnest((SELECT ?)),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?)
-)
-UPDATE executions
-SET version=executions.version+1,quorate_before=executions.commit_token,commit_token=w.token,quorate_listed=executions.version+1,
+SET version=w.stored,quorate_before=executions.commit_token,commit_token=w.token,quorate_listed=w.stored,
   quorate_summary=w.summary,data=w.data,definition_id=w.definition,quorate_list=w.list,quorate_moved=w.moved,
   quorate_tx=pg_current_xact_id()
 FROM w
@@ -13283,6 +13276,7 @@ WHERE executions.id=ANY(ARRAY[w.id])
       WHERE (SELECT i.execution_id=w.id AND strpos(i.event,t.fingerprint)>0 FROM quorate_inbox i WHERE i.seq=t.seq) IS NOT TRUE
     )=0
   END
+  AND (w.new_event='' OR (SELECT 1 FROM processed_events p WHERE p.execution_id=w.id AND p.event_id=w.new_event LIMIT 1) IS NULL)
   AND (
     w.fires='[]'
       OR NOT EXISTS(
@@ -13296,9 +13290,35 @@ WHERE executions.id=ANY(ARRAY[w.id])
 RETURNING executions.id;
 
 -- relist
-WITH w(id,at,token,summary,data,definition,list,moved,fires,takes,fingerprints) AS (VALUES (?,?,?,?,?,?,?,?,?,?,?))
+WITH w(id,at,token,summary,data,definition,list,moved,stored) AS (
+  SELECT unnest((SELECT ?)),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?)
+)
 UPDATE executions
-SET version=executions.version+1,quorate_before=executions.commit_token,commit_token=w.token,quorate_listed=executions.version+1,
+SET version=w.stored,quorate_before=executions.commit_token,commit_token=w.token,quorate_listed=w.stored,
+  quorate_summary=w.summary,data=w.data,definition_id=w.definition,quorate_list=w.list,quorate_moved=w.moved,
+  quorate_tx=pg_current_xact_id()
+FROM w
+WHERE executions.id=ANY(ARRAY[w.id]) AND (w.at=executions.version||':'||executions.commit_token OR w.at=executions.version::text)
+RETURNING executions.id;
+
+-- relist
+WITH w(id,at,token,summary,data,definition,list,moved,stored) AS (
+  SELECT unnest((SELECT ?)),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?)
+)
+UPDATE executions
+SET version=w.stored,quorate_before=executions.commit_token,commit_token=w.token,quorate_listed=w.stored,
+  quorate_summary=w.summary,data=w.data,definition_id=w.definition,quorate_list=w.list,quorate_moved=w.moved,
+  quorate_tx=pg_current_xact_id()
+FROM w
+WHERE executions.id=ANY(ARRAY[w.id]) AND (w.at=executions.version||':'||executions.commit_token OR w.at=executions.version::text);
+
+-- relist
+WITH w(id,at,token,summary,data,definition,list,moved,stored,fires,takes,fingerprints,new_event) AS (
+  SELECT unnest((SELECT ?)),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),
+    unnest(?),unnest(?)
+)
+UPDATE executions
+SET version=w.stored,quorate_before=executions.commit_token,commit_token=w.token,quorate_listed=w.stored,
   quorate_summary=w.summary,data=w.data,definition_id=w.definition,quorate_list=w.list,quorate_moved=w.moved,
   quorate_tx=pg_current_xact_id()
 FROM w
@@ -13317,6 +13337,7 @@ WHERE executions.id=ANY(ARRAY[w.id])
       WHERE (SELECT i.execution_id=w.id AND strpos(i.event,t.fingerprint)>0 FROM quorate_inbox i WHERE i.seq=t.seq) IS NOT TRUE
     )=0
   END
+  AND (w.new_event='' OR (SELECT 1 FROM processed_events p WHERE p.execution_id=w.id AND p.event_id=w.new_event LIMIT 1) IS NULL)
   AND (
     w.fires='[]'
       OR NOT EXISTS(
@@ -15044,6 +15065,13 @@ WHERE ctid=ANY(
 
 -- turn
 SELECT pg_advisory_xact_lock(1366650738,'executions'::regclass::oid::int)::text;
+
+-- undeleted
+WITH w(a,b) AS (VALUES (?,?))
+INSERT INTO quorate_sent(token)
+SELECT NULL
+FROM w
+WHERE (SELECT 1 FROM quorate_sent s WHERE s.token>=w.a AND s.token<w.b LIMIT 1)=1;
 
 -- unfinished erasure
 SELECT execution_id AS id,chosen AS chosen

@@ -5627,17 +5627,27 @@ SELECT count(*) AS n FROM (SELECT seq FROM spawns ORDER BY seq LIMIT ?) q;
 INSERT INTO executions(
   id,definition_id,version,commit_token,quorate_created,quorate_moved,quorate_list,quorate_listed,quorate_summary,data
 )
-VALUES (?,?,1,?,?,?,?,1,?,?)
+VALUES(?1,?2,?9,?3,?4,?5,?6,?9,?7,?8)
 ON CONFLICT(id) DO NOTHING;
 
 -- create
-WITH w(id,definition,token,created,moved,list,summary,data) AS (VALUES (?,?,?,?,?,?,?,?))
+WITH w(id,definition,token,created,moved,list,summary,data,stored) AS (VALUES (?,?,?,?,?,?,?,?,?))
 INSERT INTO executions(
   id,definition_id,version,commit_token,quorate_created,quorate_moved,quorate_list,quorate_listed,quorate_summary,data
 )
-SELECT w.id,w.definition,1,w.token,w.created,w.moved,w.list,1,w.summary,w.data
+SELECT w.id,w.definition,w.stored,w.token,w.created,w.moved,w.list,w.stored,w.summary,w.data
 FROM w
 WHERE NOT EXISTS(SELECT 1 FROM quorate_lost l WHERE l.id=w.id)
+ON CONFLICT(id) DO NOTHING;
+
+-- create
+WITH w(id,definition,token,created,moved,list,summary,data,stored) AS (VALUES (?,?,?,?,?,?,?,?,?))
+INSERT INTO executions(
+  id,definition_id,version,commit_token,quorate_created,quorate_moved,quorate_list,quorate_listed,quorate_summary,data
+)
+SELECT w.id,w.definition,w.stored,w.token,w.created,w.moved,w.list,w.stored,w.summary,w.data
+FROM w
+WHERE true
 ON CONFLICT(id) DO NOTHING;
 
 -- database file (sqlite)
@@ -5663,9 +5673,6 @@ WHERE quorate_inbox.seq=w.seq
   AND instr(event,w.fingerprint)>0
   AND quorate_inbox.parked=0
   AND quorate_inbox.attempts<=w.attempts;
-
--- definition
-SELECT definition_id AS definition FROM executions WHERE id=?;
 
 -- definitions
 SELECT (
@@ -5834,6 +5841,14 @@ WHERE id IN (SELECT w.id FROM w)
   AND EXISTS(SELECT 1 FROM w WHERE w.id=executions.id AND w.at IN (version||':'||commit_token,CAST(version AS TEXT)));
 
 -- delete
+WITH w(id,at,receipt) AS (VALUES (?,?,?))
+INSERT INTO quorate_sent(token)
+SELECT w.receipt
+FROM w CROSS JOIN executions e
+WHERE e.id=w.id AND w.at IN (e.version||':'||e.commit_token,CAST(e.version AS TEXT))
+ON CONFLICT(token) DO NOTHING;
+
+-- delete
 WITH w(own,id) AS (VALUES (?,?))
 DELETE
 FROM processed_events
@@ -5914,6 +5929,12 @@ DELETE FROM quorate_history WHERE execution_id=?1 AND (SELECT 1 FROM executions 
 
 -- delete timer
 DELETE FROM timers WHERE (execution_id,path,fire_at) IN (VALUES (?,?,?));
+
+-- deleted
+WITH w(a,b) AS (VALUES (?,?))
+SELECT w.a AS prefix
+FROM w
+WHERE (SELECT 1 FROM quorate_sent s WHERE s.token>=w.a AND s.token<w.b LIMIT 1)=1;
 
 -- demand
 SELECT definition AS definition,executions AS executions FROM quorate_demand;
@@ -6091,6 +6112,9 @@ DELETE FROM quorate_history WHERE parent IN (?);
 
 -- erase
 DELETE FROM quorate_sent WHERE token IN (?);
+
+-- erase
+INSERT INTO quorate_sent(token) VALUES (?) ON CONFLICT(token) DO NOTHING;
 
 -- erase
 UPDATE trace SET entry=? WHERE execution_id=? AND idx=? AND entry=?;
@@ -10331,7 +10355,8 @@ FROM executions e
 WHERE e.id=?2;
 
 -- look
-SELECT e.id AS id,e.version AS version,e.commit_token AS token,e.quorate_before AS before,e.quorate_created AS created
+SELECT e.id AS id,e.version AS version,e.commit_token AS token,e.quorate_before AS before,e.quorate_created AS created,
+  e.definition_id AS definition
 FROM executions e
 WHERE e.id IN (?);
 
@@ -10368,6 +10393,14 @@ WHERE CASE
     WHERE executions.id=w.id AND (w.at=executions.version||':'||executions.commit_token OR w.at=executions.version)
   )
 END;
+
+-- lose
+WITH w(id,event) AS (VALUES (?,?))
+INSERT INTO quorate_lost(id)
+SELECT w.id
+FROM w
+WHERE EXISTS(SELECT 1 FROM processed_events p WHERE p.execution_id=w.id AND p.event_id=w.event)
+ON CONFLICT(id) DO NOTHING;
 
 -- lose
 WITH w(id,path,at) AS (VALUES (?,?,?))
@@ -11364,14 +11397,14 @@ WHERE (SELECT 1 FROM quorate_received r WHERE r.execution_id=w.id LIMIT 1)=1
 
 -- relist
 UPDATE executions
-SET version=version+1,quorate_before=commit_token,commit_token=?3,quorate_listed=version+1,quorate_summary=?4,data=?5,
-  definition_id=?6,quorate_list=?7,quorate_moved=?8
+SET version=?9,quorate_before=commit_token,commit_token=?3,quorate_listed=?9,quorate_summary=?4,data=?5,definition_id=?6,
+  quorate_list=?7,quorate_moved=?8
 WHERE id=?1 AND (?2=version||':'||commit_token OR ?2=version);
 
 -- relist
-WITH w(id,at,token,summary,data,definition,list,moved) AS (VALUES (?,?,?,?,?,?,?,?))
+WITH w(id,at,token,summary,data,definition,list,moved,stored) AS (VALUES (?,?,?,?,?,?,?,?,?))
 UPDATE executions
-SET version=executions.version+1,quorate_before=executions.commit_token,commit_token=w.token,quorate_listed=executions.version+1,
+SET version=w.stored,quorate_before=executions.commit_token,commit_token=w.token,quorate_listed=w.stored,
   quorate_summary=w.summary,data=w.data,definition_id=w.definition,quorate_list=w.list,quorate_moved=w.moved
 FROM w
 WHERE executions.id=w.id
@@ -11379,9 +11412,9 @@ WHERE executions.id=w.id
   AND NOT EXISTS(SELECT 1 FROM quorate_lost l WHERE l.id=w.id);
 
 -- relist
-WITH w(id,at,token,summary,data,definition,list,moved) AS (VALUES (?,?,?,?,?,?,?,?))
+WITH w(id,at,token,summary,data,definition,list,moved,stored) AS (VALUES (?,?,?,?,?,?,?,?,?))
 UPDATE executions
-SET version=executions.version+1,quorate_before=executions.commit_token,commit_token=w.token,quorate_listed=executions.version+1,
+SET version=w.stored,quorate_before=executions.commit_token,commit_token=w.token,quorate_listed=w.stored,
   quorate_summary=w.summary,data=w.data,definition_id=w.definition,quorate_list=w.list,quorate_moved=w.moved
 FROM w
 WHERE executions.id=w.id AND (w.at=executions.version||':'||executions.commit_token OR w.at=executions.version);
@@ -12435,6 +12468,13 @@ WHERE (execution_id,place) IN (
     AND o.place<w.high
     AND (SELECT s.token FROM quorate_streams s WHERE s.execution_id=w.id AND s.place=w.place)=w.token
 );
+
+-- undeleted
+WITH w(a,b) AS (VALUES (?,?))
+INSERT INTO quorate_sent(token)
+SELECT NULL
+FROM w
+WHERE (SELECT 1 FROM quorate_sent s WHERE s.token>=w.a AND s.token<w.b LIMIT 1)=1;
 
 -- unfinished erasure
 SELECT execution_id AS id,chosen AS chosen

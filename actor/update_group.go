@@ -148,9 +148,8 @@ func (o *owner) restartAfterGoexit() {
 func (o *owner) finish(r updateResult, done store.Committed) {
 	switch {
 	case r.err == nil:
-		if r.state.Version != done.Version { // Later updates have replaced its state.
-			done.Version = r.state.Version
-			*hidden.Of(&done) = r.state
+		if r.state.Version != done.Version {
+			done = withEarlierState(done, r.state)
 		}
 		r.u.finish(done, nil)
 	case errors.Is(r.err, store.ErrSkip):
@@ -158,6 +157,13 @@ func (o *owner) finish(r updateResult, done store.Committed) {
 	default:
 		r.u.finish(store.Committed{}, r.err)
 	}
+}
+
+// withEarlierState returns the result of an update whose state later updates have replaced in the same commit.
+func withEarlierState(done store.Committed, state *store.Execution) store.Committed {
+	done.Version = state.Version
+	*hidden.Of(&done) = state
+	return done
 }
 
 // errorFor returns the error of the group's commit for one of its changes. If the outcome is unknown, settling it must

@@ -40,8 +40,8 @@ func (c Committed) Execution() *Execution {
 	if c.write == nil {
 		return nil
 	}
-	if own := *hidden.Of(&c); own != nil {
-		return own.Clone()
+	if c.ownState != (ownState{}) { // The comparison saves most calls the allocation that hidden.Of causes.
+		return (*hidden.Of(new(c.ownState))).Clone()
 	}
 	return c.write.Next()
 }
@@ -51,12 +51,17 @@ func (w *Write) Committed() Committed {
 	c := Committed{ID: w.encoded.ID, Version: w.encoded.Version, Token: w.encoded.Token, write: w}
 	if w.settledState != nil {
 		c.Version = w.settledState.Version
-		*hidden.Of(&c) = w.settledState
+		c.ownState = holding(w.settledState)
 	}
 	if b := w.encoded.SideEffects; b != nil && !w.isSettleCopy {
 		c.Outbox, c.Spawns = SeqRange(b.OutboxSeqs), SeqRange(b.SpawnSeqs)
 	}
 	return c
+}
+
+func holding(state *Execution) (field ownState) {
+	*hidden.Of(&field) = state
+	return field
 }
 
 // UnknownError reports that a commit was sent, but its outcome could not be determined. Pass it to

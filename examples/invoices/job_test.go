@@ -108,7 +108,7 @@ func TestAJobWithTheIDOfItsRecordIsParked(t *testing.T) {
 		}).Await(ctx))
 		f.Wait()
 		waiting, record := f.Waiting(id), must(s.invoices.Load(ctx, id).Await(ctx))
-		if mailed.Load() != 0 || len(waiting) != 1 || !waiting[0].Parked || record.Version != 1 {
+		if mailed.Load() != 0 || len(waiting) != 1 || !waiting[0].Parked || record.Value != (Invoice{}) {
 			t.Errorf("mailed %d, with the events %v and the record %+v", mailed.Load(), waiting, record)
 		}
 	})

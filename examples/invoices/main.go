@@ -3,7 +3,7 @@
 //	go run ./examples/invoices [-db URL]
 //	curl -i -d '{"Customer":"ann","Total":1200}' localhost:8080/invoices
 //	curl -i localhost:8080/invoices/ID
-//	curl -i -X PUT -H 'If-Match: "1"' -d '"second floor"' localhost:8080/invoices/ID/note
+//	curl -i -X PUT -H 'If-Match: ETAG' -d '"second floor"' localhost:8080/invoices/ID/note
 //	curl -i -X POST localhost:8080/invoices/ID/payment
 //	curl -i localhost:8080/customers/ann/invoices
 //

@@ -19,6 +19,7 @@ import (
 	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/internal/sql/inboxrow"
 	"github.com/quorate/quorate/internal/sql/jobrows"
+	"github.com/quorate/quorate/internal/sql/plan"
 	"github.com/quorate/quorate/store"
 )
 
@@ -384,7 +385,11 @@ func show(c *call) error {
 		if !x.CreatedAt.IsZero() {
 			fmt.Fprintf(c.out, ", created %s (%s)", words.Stamp(x.CreatedAt), words.Ago(x.CreatedAt))
 		}
-		fmt.Fprintf(c.out, ", %s\n", number(int(x.Version), "commit"))
+		if plan.CountsChanges(x.Version) {
+			fmt.Fprintf(c.out, ", %s\n", number(int(x.Version), "commit"))
+		} else {
+			fmt.Fprintf(c.out, ", version %d\n", x.Version)
+		}
 		if x.ParentID != "" {
 			fmt.Fprintf(c.out, "Its parent: %s show %s\n", c.self, argument(x.ParentID))
 		}

@@ -14,12 +14,14 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/report/words"
 	"github.com/quorate/quorate/internal/base/errortext"
 	"github.com/quorate/quorate/internal/sql/inboxrow"
+	"github.com/quorate/quorate/internal/sql/plan"
 	"github.com/quorate/quorate/store"
 )
 
 // functions are those of the templates.
 var functions = template.FuncMap{
-	"count": words.Count, "number": words.Number, "thousands": words.Thousands[int], "thousands64": words.Thousands[int64], "ago": words.Ago, "short": words.Short,
+	"countsChanges": plan.CountsChanges,
+	"count":         words.Count, "number": words.Number, "thousands": words.Thousands[int], "thousands64": words.Thousands[int64], "ago": words.Ago, "short": words.Short,
 	"link": link, "stamp": words.Stamp, "version": func() string { return version },
 	"kind":       func(e store.InboxEntry) string { return words.Kind(&e) },
 	"lower":      func(s any) string { return strings.ToLower(fmt.Sprint(s)) },

@@ -105,7 +105,7 @@ func (p *Purger) Size(victims []*Victim) int {
 
 // commits estimates how many commits the execution has had. The version of a typed record does not show that.
 func (v *Victim) commits() int64 {
-	if v.Version >= plan.MinFirstVersion {
+	if !plan.CountsChanges(v.Version) {
 		return 1
 	}
 	return v.Version

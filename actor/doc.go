@@ -1,31 +1,26 @@
-// Package actor is an asynchronous store for versioned records, which are called executions. Each read or
-// write returns a future immediately, and the store batches the operations of concurrent callers into few
-// database requests.
+// Package actor is an asynchronous store of versioned records. [RecordsOf] saves, loads, updates, lists and deletes the
+// values of a Go type:
 //
-//	s, err := actor.Open(ctx, sqlite.File("fleet.db"))
+//	s, err := actor.Open(ctx, sqlite.File("shop.db"))
 //	if err != nil {
 //		return err
 //	}
 //	defer s.Close(ctx)
 //
-// Commits that queue up while a request is in flight are merged into one transaction, but each commit still
-// succeeds or fails on its own. Queued loads share one request in the same way. An idle store sends an
-// operation immediately, without waiting for a batch to fill.
-//
-// Use this package to keep a service's data, or to build your own runtime on versioned records. For background jobs,
-// event handlers and retries, use [github.com/quorate/quorate/actor/fleet], which is built on this package.
-//
-// # Typed records
-//
-// Most programs begin with [RecordsOf], which saves, loads, updates and lists the values of a Go type:
-//
 //	orders := actor.RecordsOf[Order](s, "order")
-//	order, err := orders.Update(ctx, id, func(o *Order, _ *store.Commit) error {
+//	order, err := orders.Upsert(ctx, "order/42", func(o *Order, _ *store.Commit) error {
 //		o.Quantity++
 //		return nil
 //	}).Await(ctx)
 //
-// The methods of [Store] work on the same records as untyped executions.
+// The examples of [Records] show a counter, a webhook that takes effect once, and a one-time token.
+//
+// Reads and writes return a future immediately, and the store batches the operations of concurrent callers into few
+// database requests. Commits that queue up while a request is in flight are merged into one transaction, but each
+// still succeeds or fails on its own. An idle store sends an operation immediately, without waiting for a batch to fill.
+//
+// A record is stored as an execution, and the methods of [Store] work on those. For background jobs, event handlers
+// and retries, use [github.com/quorate/quorate/actor/fleet], which is built on this package.
 //
 // # Writing
 //

@@ -31,9 +31,9 @@ import (
 // pointer to nil or delete the entry. A field that you remove from T is preserved too. To remove it from stored records,
 // first tag it with omitzero and clear it in each record.
 //
-// A type with its own JSON methods must preserve undeclared fields itself, and the store logs a warning if it does not.
-// These methods also run on the store's goroutines, so they must return quickly. If one panics, only its own call fails,
-// with a [*PanicError].
+// For a type with its own JSON methods, the undeclared fields are those that the methods neither read nor write. These
+// methods also run on the store's goroutines, so they must return quickly. If one panics, only its own call fails, with
+// a [*PanicError].
 type Records[T any] struct {
 	set recordSet
 }
@@ -72,8 +72,8 @@ func RecordsOf[T any](s *Store, definition string) *Records[T] {
 }
 
 // Load returns a future for the record with the given id. It is batched like [Store.Load], and returns the same errors.
-// An id that belongs to another definition gives [store.ErrNotFound]. Stored data that does not fit T gives a
-// [*store.InvalidDataError].
+// An id that belongs to another definition, or to a job or workflow, gives [store.ErrNotFound]. Stored data that does
+// not fit T gives a [*store.InvalidDataError].
 func (r *Records[T]) Load(ctx context.Context, id string) *Future[Record[T]] {
 	return convertFuture(r.set.load(ctx, id), r.recordOf)
 }
@@ -178,6 +178,10 @@ func (r *Records[T]) List(ctx context.Context, q store.ListQuery) *Future[Record
 
 // All iterates over all records that q selects, starting at q.Cursor. It reads them like [Records.List], in pages of
 // q.Limit records, and reads a page only when the loop reaches it.
+//
+// The loop may edit records, and visits each once. With q.NewestFirst, a record that changes before its visit may come
+// last. An order by time remembers about a million ids. Beyond that, All fails with [store.ErrInvalid] if it meets a
+// changed record that it may have visited.
 //
 // For a record that cannot be decoded, All yields the error with a Record that has only its ID, and continues. If a
 // page cannot be read, All yields the error with a zero Record, and ends.

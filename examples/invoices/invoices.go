@@ -49,7 +49,7 @@ func (s *service) create(ctx context.Context, customer string, total int) (strin
 	if err != nil {
 		return "", err
 	}
-	commit.Labels = []store.Label{{Name: "customer", Value: customer}}
+	commit.Labels = []store.Label{{Name: "invoice-customer", Value: customer}}
 	commit.Timers = []store.TimerOp{store.Schedule("due", time.Now().Add(paymentTerm))}
 
 	start, err := store.NewEvent(fleet.Start, invoice) // the job's input
@@ -89,7 +89,7 @@ func (s *service) pay(ctx context.Context, id string) (Invoice, error) {
 // invoicesOf returns all invoices of a customer.
 func (s *service) invoicesOf(ctx context.Context, customer string) ([]actor.Record[Invoice], error) {
 	found := []actor.Record[Invoice]{}
-	query := store.ListQuery{Labels: []store.Label{{Name: "customer", Value: customer}}}
+	query := store.ListQuery{Labels: []store.Label{{Name: "invoice-customer", Value: customer}}}
 	for record, err := range s.invoices.All(ctx, query) {
 		if err != nil {
 			return nil, err

@@ -42,7 +42,7 @@ func run(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	defer f.Close(context.WithoutCancel(ctx))
+	defer f.Close(ctx)
 	fleet.Job(f, "mail", func(_ context.Context, invoice Invoice) (struct{}, error) {
 		log.Printf("mailed invoice %d to %s", invoice.Number, invoice.Customer)
 		return struct{}{}, nil

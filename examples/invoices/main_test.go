@@ -15,6 +15,7 @@ import (
 
 	"go.uber.org/goleak"
 
+	"github.com/quorate/quorate/actor"
 	"github.com/quorate/quorate/actor/fleet/fleettest"
 	"github.com/quorate/quorate/store"
 )
@@ -92,6 +93,31 @@ func TestOnlyUnpaidInvoicesGetOneReminder(t *testing.T) {
 		pollFor(100 * time.Hour)
 		if len(customers.got) != 1 || !strings.Contains(customers.got[0].Data.Raw(), "bob") {
 			t.Errorf("the reminders are %+v", customers.got)
+		}
+	})
+}
+
+func TestTimersThatSkipOrFailDoNotBlockLaterOnes(t *testing.T) {
+	fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {
+		ctx, s := t.Context(), newService(f.Store(), nil)
+		for i := range 300 {
+			commit := must(s.invoices.NewCommit(actor.Record[Invoice]{Value: Invoice{State: "paid"}}))
+			if i%2 == 0 {
+				commit = must(s.counters.NewCommit(actor.Record[Counter]{}))
+			}
+			commit.Timers = []store.TimerOp{store.Schedule("due", time.Now())}
+			must(f.Store().Commit(ctx, commit).Await(ctx))
+		}
+		id := must(s.create(ctx, "ann", 1))
+		f.Advance(2 * paymentTerm)
+		if err := s.fireTimers(ctx); !errors.Is(err, store.ErrNotFound) {
+			t.Errorf("the timers of counters gave %v", err)
+		}
+		if invoice := must(s.invoices.Load(ctx, id).Await(ctx)).Value; invoice.State != "overdue" {
+			t.Errorf("the last timer left %+v", invoice)
+		}
+		if due := must(f.Store().DueTimers(ctx, store.TimerQuery{Limit: 300}).Await(ctx)); len(due) != 150 {
+			t.Errorf("%d timers are due, want only the 150 of counters", len(due))
 		}
 	})
 }

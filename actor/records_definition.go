@@ -4,7 +4,6 @@ import (
 	"fmt"
 
 	"github.com/quorate/quorate/internal/sql/facts"
-	"github.com/quorate/quorate/internal/sql/inboxrow"
 	"github.com/quorate/quorate/store"
 )
 
@@ -27,11 +26,6 @@ func (rs *recordSet) decode(op string, e *store.Execution, value any) error {
 	return rs.codec.decode(op, e, value)
 }
 
-// isFleetWork reports whether a fleet keeps e for a job, a workflow or a schedule, or for work that has not begun. Such
-// an execution is no record, whatever its definition is named. The state of handlers is one.
 func isFleetWork(e *store.Execution) bool {
-	isJobOrRun := facts.IsJob(e.History) || facts.IsRun(e.History)
-	isUnbegun := e.Context.Len() == 0 && facts.MayLackFirstEvent(e.History)
-	isSchedule := !e.CreatedAt.IsZero() && e.ID == inboxrow.PeriodicPrefix+e.DefinitionID
-	return isJobOrRun || isUnbegun || isSchedule
+	return facts.IsFleetWork(e.ID, e.DefinitionID, e.CreatedAt, e.Context, e.History)
 }

@@ -59,6 +59,7 @@ type ConflictError struct {
 	Found int64
 
 	token, definition string // of the row at version Found, if it was read
+	isFleetWork       bool   // that row belongs to a job or workflow, and the commit would create a typed record
 	gone              bool
 }
 
@@ -81,17 +82,6 @@ func (e *ConflictError) Error() string {
 // caused the conflict.
 func (e *ConflictError) Is(target error) bool {
 	return target == ErrConflict || e.gone && target == ErrGone
-}
-
-// conflictError returns the error of the commit w, which has lost. A conflict tells the caller of a creation that the
-// record exists, so that error must not stand for an id that another definition has taken.
-func (w *Write) conflictError(conflict *ConflictError) error {
-	isTakenByOther := w.encoded.Base == 0 && conflict.definition != "" && conflict.definition != w.encoded.Definition
-	if !isTakenByOther || w.reloadsAfterConflict {
-		return conflict
-	}
-	const format = "%q is in use by the definition %q, so %q cannot have it; ids must be unique across definitions"
-	return &InvalidError{Field: "Execution.ID", Reason: fmt.Sprintf(format, w.encoded.ID, conflict.definition, w.encoded.Definition)}
 }
 
 // NotFoundError reports that no execution has the given id. It matches [ErrNotFound].

@@ -42,7 +42,8 @@ func (a *applier) decideFromRows(batch []*Write, reason error, rows versionRows,
 			w.noteConflict(row.version)
 			gone := isInputGone(w, row, reason)
 			a.report(int(w.index), w.conflictError(&ConflictError{
-				ID: w.encoded.ID, Expected: w.encoded.Base, Found: row.version, token: row.token, definition: row.definition, gone: gone,
+				ID: w.encoded.ID, Expected: w.encoded.Base, Found: row.version,
+				token: row.token, definition: row.definition, isFleetWork: row.isFleetWork, gone: gone,
 			}))
 		case reportNotApplied:
 			a.report(int(w.index), reason)
@@ -94,6 +95,9 @@ func (s *Store) readBackCommits(ctx context.Context, writes []*Write) (versionRo
 	}
 	rows, err := s.readBack(ctx, ids)
 	if err != nil {
+		return nil, err
+	}
+	if err := s.markFleetWork(ctx, writes, rows); err != nil {
 		return nil, err
 	}
 	return rows, s.markPossiblyDeleted(ctx, writes, rows)

@@ -38,7 +38,7 @@ func (w *Write) Overtaken(earlier *Write, err error) error {
 		var rollback *RolledBackError
 		switch {
 		case errors.As(err, &conflict):
-			lost.Found, lost.token, lost.definition = conflict.Found, conflict.token, conflict.definition
+			lost.Found, lost.token, lost.definition, lost.isFleetWork = conflict.Found, conflict.token, conflict.definition, conflict.isFleetWork
 		case errors.As(err, &rollback) && !errors.Is(err, ErrOutcomeUnknown):
 			lost.Found, lost.token = rollback.Found, ""
 		case engine.OutcomeOf(err) == engine.NotApplied:

@@ -14,6 +14,7 @@ type versionRow struct {
 	// isPossiblyDeleted is set for a creation whose own row may have been deleted, so that this row, or its absence, says
 	// nothing about that creation.
 	isPossiblyDeleted bool
+	isFleetWork       bool  // see [Store.markFleetWork]
 	hasInvalidVersion bool  // the version is not a number, so that no commit can win
 	rollback          error // set if the version is lower than one that was acknowledged
 }

@@ -128,6 +128,12 @@ func TestWorkIsNoRecord(t *testing.T) {
 		must(t, f.Terminate(ctx, "ended early"))
 		f.Wait()
 
+		for _, id := range []string{"done", "held", "ended early"} {
+			// A conflict would say that the record exists.
+			if _, err := bills.Save(ctx, actor.Record[bill]{ID: id}).Await(ctx); !errors.Is(err, store.ErrInvalid) {
+				t.Errorf("creating a record at the id %q gave %v", id, err)
+			}
+		}
 		for record, err := range bills.All(ctx, store.ListQuery{Limit: 1}) {
 			if record.ID != "paid" || err != nil {
 				t.Errorf("listed %q: %v", record.ID, err)

@@ -3,6 +3,7 @@ package facts
 import (
 	"strconv"
 	"strings"
+	"time"
 
 	"github.com/quorate/quorate/internal/sql/inboxrow"
 	"github.com/quorate/quorate/store/engine"
@@ -36,6 +37,21 @@ func IsJob[H History](h H) bool { return h.Has(inboxrow.JobRecord) }
 // release may have left the mark in one that has a state by now.
 func MayLackFirstEvent[H History](h H) bool {
 	return h.Has(inboxrow.Unstarted) || h.Has(inboxrow.NoState)
+}
+
+// Object is store.Object.
+type Object interface {
+	History
+	Len() int
+}
+
+// IsFleetWork reports whether a fleet keeps an execution for a job, a workflow or a schedule, or for work that has not
+// begun. Such an execution is no record, whatever its definition is named. The state of handlers is one.
+func IsFleetWork[O Object](id, definition string, createdAt time.Time, state, history O) bool {
+	isJobOrRun := IsJob(history) || IsRun(history)
+	isUnbegun := state.Len() == 0 && MayLackFirstEvent(history)
+	isSchedule := !createdAt.IsZero() && id == inboxrow.PeriodicPrefix+definition
+	return isJobOrRun || isUnbegun || isSchedule
 }
 
 // IsReusable reports whether an event may start an execution afresh once it has finished.

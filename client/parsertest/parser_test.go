@@ -104,6 +104,10 @@ func TestServersFindEachReturningClause(t *testing.T) {
 			t.Errorf("found no statement with %q", clause)
 		}
 	}
+	checkReturning(t, stmts)
+}
+
+func checkReturning(t *testing.T, stmts []string) {
 	for release, parse := range parsers {
 		for _, sql := range stmts {
 			if err := parse(sql); err != nil {

@@ -87,6 +87,7 @@ func Version(v string) Option { return func(o *options) { o.version = v } }
 //   - Before v9.4.2, a transaction continues and commits after a statement with RETURNING has failed.
 //   - Before v9.2.0, /db/execute ignores the parameter blob_array.
 //   - Before v9.0.0, the rows are lost if the statement has MATERIALIZED, backticks, or an unquoted key in ON CONFLICT.
+//   - Before v8.34.2, they are also lost if the statement selects from json_each(…) or json_tree(…).
 //   - Before v8.23.0, the rows are always lost.
 func Emulate(release string) Option {
 	return func(o *options) {

@@ -52,7 +52,7 @@ func (x *exchange) queued() *Response {
 		return textError(http.StatusBadRequest, err.Error())
 	}
 	for i := range stmts {
-		stmts[i].returning = returnsRows(stmts[i].sql)
+		stmts[i].returning = (quirks{}).returnsRows(stmts[i].sql)
 	}
 	w := queuedWrite{stmts: stmts, done: make(chan struct{})}
 	select {

@@ -11,6 +11,8 @@ type quirks struct {
 	returnsNoRows bool
 	// hasOldParser loses the rows of RETURNING for more statements: see [oldParserRejects].
 	hasOldParser bool
+	// lacksTableFunctions loses the rows of RETURNING for a statement that reads a function, such as json_each(?).
+	lacksTableFunctions bool
 	// continuesAfterReturning makes a transaction continue, and commit, after a statement with RETURNING has failed.
 	continuesAfterReturning bool
 	// ignoresBlobArrayInWrites makes /db/execute send blobs in base64, whatever the request asks for.
@@ -26,16 +28,9 @@ func quirksOf(release string) (quirks, error) {
 	isBefore := func(fixed ...int) bool { return slices.Compare(v, fixed) < 0 }
 	return quirks{
 		returnsNoRows:            isBefore(8, 23, 0),
+		lacksTableFunctions:      isBefore(8, 34, 2),
 		hasOldParser:             isBefore(9, 0, 0),
 		ignoresBlobArrayInWrites: isBefore(9, 2, 0),
 		continuesAfterReturning:  isBefore(9, 4, 2),
 	}, nil
-}
-
-// returnsRows reports whether a server with these quirks answers a write with rows.
-func (q quirks) returnsRows(sql string) bool {
-	if q.returnsNoRows || !returnsRows(sql) {
-		return false
-	}
-	return !q.hasOldParser || !oldParserRejects(sql)
 }

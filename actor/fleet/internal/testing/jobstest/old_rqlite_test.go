@@ -107,6 +107,28 @@ func TestRqlite8RunsEachJobOnceAfterLostResponses(t *testing.T) {
 	})
 }
 
+// The parser of these releases knows no table-valued functions, and large batches are sent as JSON.
+func TestEarlyRqlite8ReturnsTheReceiptsOfALargeBatch(t *testing.T) {
+	for _, release := range []string{"v8.23.0", "v8.34.1"} {
+		onSimulatedRqlite(t, release, func(t *testing.T, eng engine.Engine) {
+			f := open(t, eng)
+			mail := echoJob(f, "mail")
+			for _, option := range []func(string) fleet.SendOption{fleet.Once, fleet.For} {
+				var enqueues []*actor.Future[fleet.Receipt]
+				for i := range 100 {
+					enqueues = append(enqueues, mail.Enqueue(t.Context(), "", option(fmt.Sprint(i))))
+				}
+				if _, err := actor.AwaitAll(t.Context(), enqueues...); err != nil {
+					t.Errorf("%s: %.300v", release, err)
+				}
+			}
+			if n := count(t, f, "quorate_inbox"); n != 200 {
+				t.Errorf("%s: %d jobs are stored, want 200", release, n)
+			}
+		})
+	}
+}
+
 // commitsWithALoser returns commits that each set a timer. The one at the returned index conflicts.
 func commitsWithALoser(t *testing.T, s *actor.Store, n int) (commits []*store.Commit, loser int) {
 	for range n {

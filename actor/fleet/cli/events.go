@@ -302,6 +302,16 @@ func (c *call) selectedEvents() ([]int64, error) {
 	}
 	c.nameErrors(selection.EventTexts(groups))
 	seqs := selection.Seqs(groups)
+	if c.name != "discard" && c.exec == "" {
+		var remarks []string
+		seqs, remarks, err = selection.WithoutObsolete(c, c.Fleet, seqs)
+		for _, remark := range remarks {
+			c.note("%s", remark)
+		}
+		if len(seqs) == 0 {
+			return nil, err
+		}
+	}
 	if err := c.warnOfReplay(seqs); err != nil {
 		return nil, err
 	}

@@ -143,9 +143,7 @@ func (r *request) tickedJobs(d *deed) (*target, error) {
 		None:       preview.Changed == 0,
 		executions: preview.IDs,
 	}
-	// Several ticks count as a filter, which promises to leave out abandoned children. It cannot check those without a parent.
-	hasUncheckedChildren := len(ticks) > 1 && preview.Risks[jobaction.Orphaned] > 0
-	t.asks = len(t.Remarks) > 0 || hasUncheckedChildren
+	t.asks = len(t.Remarks) > 0
 	if r.Get("sure") == "" && !t.None { // the answer is about no other ids
 		r.values.Set("counted", preview.Counted.String())
 		r.values["job"] = slices.DeleteFunc(r.values["job"], func(text string) bool {

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"slices"
+	"time"
 
 	"github.com/quorate/quorate/actor/fleet/internal/admin/joblist"
 	"github.com/quorate/quorate/actor/fleet/internal/admin/mending"
@@ -38,7 +39,7 @@ func (w *work) isForOtherPass(job joblist.Row) bool {
 
 func (w *work) planRetries(ctx context.Context, plans []*plan) error {
 	retrier := w.Mender.Retrier(w.began)
-	if err := w.leaveOutAbandoned(ctx, plans); err != nil {
+	if err := w.leaveOutObsolete(ctx, plans); err != nil {
 		return err
 	}
 	var withRuns []*plan
@@ -56,19 +57,17 @@ func (w *work) planRetries(ctx context.Context, plans []*plan) error {
 	return w.planRuns(ctx, retrier, withRuns)
 }
 
-// leaveOutAbandoned leaves out the children that their runs have given up, unless the query names the child or its parent. A page
-// of ticked rows has several ids, and counts as a filter.
-func (w *work) leaveOutAbandoned(ctx context.Context, plans []*plan) (err error) {
-	if len(w.Query.IDs) == 1 || w.Query.Parent != "" {
+// leaveOutObsolete leaves out the jobs whose work may no longer be wanted, unless the query names one by its id. A page of ticked
+// rows has several ids, and counts as a filter.
+func (w *work) leaveOutObsolete(ctx context.Context, plans []*plan) (err error) {
+	if len(w.Query.IDs) == 1 {
 		return nil
 	}
 	for _, p := range plans {
+		newestSuccess := p.newestSuccess()
 		w.leaveOut(p, func(job joblist.Row) (why string) {
 			if err == nil {
-				why, err = w.whyAbandoned(ctx, job)
-			}
-			if why != "" && !job.IsRun {
-				why += "; to retry it anyway, select it by its id or its parent"
+				why, err = w.whyObsolete(ctx, job, newestSuccess)
 			}
 			return why
 		})
@@ -76,12 +75,29 @@ func (w *work) leaveOutAbandoned(ctx context.Context, plans []*plan) (err error)
 	return err
 }
 
+// whyObsolete returns why a retry by filters leaves out a job, or "". newestSuccess is that of its id.
+func (w *work) whyObsolete(ctx context.Context, job joblist.Row, newestSuccess time.Time) (string, error) {
+	// Another attempt of a retrying job would come anyway. And OnJobFailure cleans up after its own job.
+	hasStopped := job.State == jobrows.Failed || job.State == jobrows.Parked && !job.IsEnding
+	if hasStopped && newestSuccess.After(job.SentAt) {
+		return "a newer job of its id has succeeded; to retry it anyway, select it by its id", nil
+	}
+	if w.Query.Parent != "" {
+		return "", nil
+	}
+	why, err := w.whyAbandoned(ctx, job)
+	if why != "" && !job.IsRun {
+		why += "; to retry it anyway, select it by its id or its parent"
+	}
+	return why, err
+}
+
 func (w *work) whyAbandoned(ctx context.Context, job joblist.Row) (string, error) {
 	// An ancestor waits for the compensations of its children, so those must remain retryable.
 	if isCleaningUp := job.FinishedAt.IsZero() && (job.IsEnding || job.IsCompensating); isCleaningUp {
 		return "", nil
 	}
-	return w.ancestors.WhyAbandoned(ctx, job.Parent, job.FinishedAt)
+	return w.ancestors.WhyAbandoned(ctx, job.ID, job.Parent, job.FinishedAt)
 }
 
 func isRun(job joblist.Row) bool { return job.IsRun }

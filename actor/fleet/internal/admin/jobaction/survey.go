@@ -38,6 +38,27 @@ func (a Action) Survey(ctx context.Context, ids []string) (Outcome, error) {
 	return w.outcome, err
 }
 
+// Obsolete returns the sequence numbers of the starts at some ids that a retry by filters leaves out, because their work may no
+// longer be wanted.
+func (a Action) Obsolete(ctx context.Context, ids []string) (map[int64]bool, error) {
+	w, obsolete := a.newWork(), make(map[int64]bool)
+	err := w.eachBatchAtAll(ctx, ids, func(ctx context.Context, groups []joblist.Group) error {
+		w.ancestors.EndBatch()
+		for _, g := range groups {
+			newestSuccess := (&plan{Group: g}).newestSuccess()
+			for _, job := range those(g.Selected, isStart) {
+				why, err := w.whyObsolete(ctx, job, newestSuccess)
+				if err != nil {
+					return err
+				}
+				obsolete[job.Seq] = why != ""
+			}
+		}
+		return nil
+	})
+	return obsolete, err
+}
+
 // Uncounted returns those of some ids that now have a job which their [Action.Survey] has not counted.
 func (a Action) Uncounted(ctx context.Context, ids []string, counted Roster) (map[string]bool, error) {
 	uncounted := make(map[string]bool)

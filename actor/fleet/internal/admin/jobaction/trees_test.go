@@ -195,6 +195,7 @@ func TestRetryingTreesRepeatsNoCompensatedWork(t *testing.T) {
 		}
 		f.run()
 		refunds := f.refunds.All()
+		settled := slices.Concat(refunds, f.fallbacks.All())
 		f.isMended.Store(true)
 		action := f.action(jobaction.Retry, jobrows.Parked, jobrows.Failed)
 		if seed%2 == 1 {
@@ -205,8 +206,8 @@ func TestRetryingTreesRepeatsNoCompensatedWork(t *testing.T) {
 		settle()
 		var want []string
 		for _, n := range f.nodes {
-			isRefunded := slices.ContainsFunc(refunds, func(path string) bool { return strings.HasPrefix(n.Path, path) })
-			if n.Children == nil && !isRefunded {
+			isSettled := slices.ContainsFunc(settled, func(path string) bool { return strings.HasPrefix(n.Path, path) })
+			if n.Children == nil && !isSettled {
 				want = append(want, "fail "+n.Path)
 			}
 		}

@@ -1,7 +1,6 @@
 package jobaction_test
 
 import (
-	"maps"
 	"slices"
 	"testing"
 	"time"
@@ -49,23 +48,6 @@ func TestCancelWarnsOfJobsThatNoRerunBringsBack(t *testing.T) {
 		if rerun.Changed != 5 || err != nil {
 			t.Errorf("%d jobs came back, want the other 5: %v", rerun.Changed, err)
 		}
-	})
-}
-
-func TestRetryWarnsOfChildrenWhoseRunIsGone(t *testing.T) {
-	onEachEngine(t, func(t *testing.T, r *rig) {
-		f := newForest(r)
-		refunded := f.plant(node{HasUndo: true, Children: []node{{Fate: "fail"}}})
-		f.plant(node{Children: []node{{Fate: "fail"}}})
-		r.run()
-		r.wantOutcome(r.on(jobaction.Delete, joblist.Query{IDs: []string{refunded}}), 1)
-		retry := r.on(jobaction.Retry, joblist.Query{Prefix: "acme/"})
-		preview, err := retry.Preview(t.Context(), 100)
-		harness.Must(t, err)
-		if want := (jobaction.Risks{jobaction.Orphaned: 1, "starts-over": 2}); !maps.Equal(preview.Risks, want) {
-			t.Errorf("the risks are %v, want %v", preview.Risks, want)
-		}
-		r.wantOutcome(retry, 3)
 	})
 }
 

@@ -60,9 +60,13 @@ func (t *Targets) Remarks(failedFilter string) (remarks []string) {
 		remarks = append(remarks, "Left out, since a job that has ended as failed would run again from its beginning: "+words.Number(store.Count{N: t.FailedJobs}, "job")+
 			". To mend those, name their ids or select "+failedFilter+".")
 	}
-	if t.Abandoned > 0 {
-		remarks = append(remarks, "Left out, since their runs were cancelled or restarted, or compensate for the failure: "+words.Number(store.Count{N: t.Abandoned}, "child job")+
-			". To mend those, name their ids or their parent.")
+	if t.Obsolete > 0 {
+		remarks = append(remarks, obsoleteRemark(t.Obsolete))
 	}
 	return remarks
+}
+
+func obsoleteRemark(jobs int) string {
+	return "Left out, since a newer job of the id has succeeded, or the parent run has given up the work: " + words.Number(store.Count{N: jobs}, "job") +
+		". To retry those, name their ids."
 }

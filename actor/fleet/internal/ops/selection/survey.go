@@ -71,13 +71,44 @@ func RisksOfRetry(ctx context.Context, f *fleet.Fleet, ids []string, isRetried f
 
 // RisksOfReplay returns the risks of replaying the parked jobs among some events.
 func RisksOfReplay(ctx context.Context, f *fleet.Fleet, seqs []int64) (jobaction.Risks, error) {
+	retry, ids, err := retryOfParked(ctx, f, seqs)
+	if err != nil {
+		return nil, err
+	}
+	outcome, err := retry.Survey(ctx, ids)
+	return outcome.Risks, err
+}
+
+// WithoutObsolete is for events that filters have selected for a replay. It leaves out the same parked jobs as a retry of jobs
+// does, and returns a remark if there are any.
+func WithoutObsolete(ctx context.Context, f *fleet.Fleet, seqs []int64) (kept []int64, remarks []string, _ error) {
+	obsolete, err := obsoleteAmong(ctx, f, seqs)
+	if err != nil {
+		return nil, nil, err
+	}
+	kept = slices.DeleteFunc(slices.Clone(seqs), func(seq int64) bool { return obsolete[seq] })
+	if n := len(seqs) - len(kept); n > 0 {
+		remarks = append(remarks, obsoleteRemark(n))
+	}
+	return kept, remarks, nil
+}
+
+func obsoleteAmong(ctx context.Context, f *fleet.Fleet, seqs []int64) (map[int64]bool, error) {
+	retry, ids, err := retryOfParked(ctx, f, seqs)
+	if err != nil {
+		return nil, err
+	}
+	return retry.Obsolete(ctx, ids)
+}
+
+// retryOfParked returns the action that selects the parked jobs among some events, and their ids.
+func retryOfParked(ctx context.Context, f *fleet.Fleet, seqs []int64) (retry jobaction.Action, ids []string, _ error) {
 	const eventsPerRequest = 500
-	var ids []string
 	isReplayed := make(map[int64]bool)
 	for part := range slices.Chunk(seqs, eventsPerRequest) {
 		parked, err := tables.Inbox{Store: f.Store().Sync()}.Outlines(ctx, part, true)
 		if err != nil {
-			return nil, err
+			return retry, nil, err
 		}
 		for _, e := range parked {
 			if e.Event.Kind == fleet.Start {
@@ -86,7 +117,8 @@ func RisksOfReplay(ctx context.Context, f *fleet.Fleet, seqs []int64) (jobaction
 			}
 		}
 	}
-	return RisksOfRetry(ctx, f, ids, func(job *joblist.Row) bool { return isReplayed[job.Seq] })
+	only := func(job *joblist.Row) bool { return isReplayed[job.Seq] }
+	return hidden.Of(f).OnJobs(jobaction.Retry, joblist.Query{Only: only}), ids, nil
 }
 
 // ending selects the jobs that an action on their id would end. A deletion also removes finished jobs. The latest of those is

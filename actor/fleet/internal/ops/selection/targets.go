@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/actor/fleet/internal/admin/mending"
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/internal/base/errortext"
 	"github.com/quorate/quorate/internal/base/hidden"
@@ -23,8 +24,8 @@ type Targets struct {
 	Spared int
 	// FailedJobs counts the jobs that a mend leaves out, since they have ended and the filter does not name failed.
 	FailedJobs int
-	// Abandoned counts the failed children that a mend leaves out, because their runs have given them up.
-	Abandoned int
+	// Obsolete counts the jobs that a mend leaves out, because their runs have given them up, or a newer job has succeeded.
+	Obsolete int
 	// NoRuns counts those that [Executions.OnlyRuns] has left out.
 	NoRuns store.Count
 	// Troubles counts them by how they stand and why, for the actions that go by that.
@@ -124,12 +125,27 @@ func (q Executions) addTargets(ctx context.Context, f *fleet.Fleet, a fleet.Acti
 	if err != nil {
 		return err
 	}
+	var replays []int64
+	if a == fleet.ActionMend && q.ParentID == "" {
+		for _, p := range plans {
+			replays = append(replays, p.Replays()...)
+		}
+	}
+	obsolete, err := obsoleteAmong(ctx, f, replays)
+	if err != nil {
+		return err
+	}
+	// If a wanted job follows the obsolete ones of its id, its input is still applied last.
+	isObsolete := func(p mending.Plan) bool {
+		isWanted := func(seq int64) bool { return !obsolete[seq] }
+		return p.IsAbandoned || !p.HasFailedJob && len(p.Replays()) > 0 && !slices.ContainsFunc(p.Replays(), isWanted)
+	}
 	for i, it := range list {
 		if q.sparesFailedJobs(a) && plans[i].HasFailedJob {
 			t.FailedJobs++
 		}
-		if plans != nil && plans[i].IsAbandoned && q.ParentID == "" {
-			t.Abandoned++
+		if plans != nil && isObsolete(plans[i]) && q.ParentID == "" {
+			t.Obsolete++
 			continue
 		}
 		refused := plans != nil && plans[i].Err != nil

@@ -126,7 +126,7 @@ func TargetsOfAll(ctx context.Context, f *fleet.Fleet, a fleet.Action, filters [
 		all.More = all.More || t.More
 		all.Spared += t.Spared
 		all.FailedJobs += t.FailedJobs
-		all.Abandoned += t.Abandoned
+		all.Obsolete += t.Obsolete
 		all.NoRuns = cmp.Or(all.NoRuns, t.NoRuns)
 	}
 	return all, func(ctx context.Context, list []store.Summary) (changed int, _ error) {

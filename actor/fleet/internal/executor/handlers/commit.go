@@ -11,9 +11,10 @@ import (
 type submission struct {
 	// hasCommit is true if there is a commit to wait for. It is false if the events were only removed, or if Submit
 	// failed with err.
-	hasCommit bool
-	err       error
-	lostTicks []store.InboxEntry // the unhandled ticks that the commit removes, to be logged once it succeeds
+	hasCommit     bool
+	err           error
+	stoppedTimers []string           // the timers that the commit stops or sets again
+	lostTicks     []store.InboxEntry // the unhandled ticks that the commit removes, to be logged once it succeeds
 }
 
 // Submit starts to store the batch. It sends the commit without waiting for it, and [Executor.Commit] reports the
@@ -41,8 +42,9 @@ func (ex *Executor) submit() submission {
 	if ex.needsNoRecord() {
 		return submission{err: ex.dropUnrecorded()}
 	}
+	stoppedTimers := ex.batch.commit.Stops
 	// The commit will remove these ticks, so they must be read now. Commit logs them after a success.
-	lostTicks, err := ex.findLostTicks()
+	lostTicks, err := ex.stopTicks()
 	if err != nil {
 		return submission{err: err}
 	}
@@ -53,7 +55,7 @@ func (ex *Executor) submit() submission {
 	if !ex.task.IsDirect() {
 		ex.task.SubmitHandled(&ex.batch.commit)
 	}
-	return submission{hasCommit: true, lostTicks: lostTicks}
+	return submission{hasCommit: true, stoppedTimers: stoppedTimers, lostTicks: lostTicks}
 }
 
 // Commit waits for the commit that Submit has prepared. After a success it updates ex.Stored, does the logging and
@@ -84,7 +86,7 @@ func (ex *Executor) Commit() (stoppedTimers, sentEventIDs []string, err error) {
 		ex.trimFailedJobs()
 	}
 	ex.deliverReplies()
-	stoppedTimers = ex.batch.commit.Stops
+	stoppedTimers = ex.submission.stoppedTimers
 	if len(stoppedTimers) > 0 {
 		sentEventIDs = ex.batch.sentEventIDs()
 	}

@@ -11,26 +11,51 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// findLostTicks returns the parked or overdue ticks that the batch's commit will remove unhandled, because it stops or
-// replaces their schedule. It reads the inbox only if the commit does that to some schedule.
-func (ex *Executor) findLostTicks() (lost []store.InboxEntry, err error) {
-	hasSchedule := func(timer string) bool {
-		_, found, _ := record.ScheduleOf(ex.Stored, timer)
-		return found
-	}
+// stopTicks deals with the ticks of the schedules that the batch's commit stops or replaces. It reads the inbox only if the commit
+// does that to some schedule. It returns the parked or overdue ticks that the commit will remove unhandled.
+//
+// The parked ticks of a schedule that only changes its expression are work that is still to be done. Stopping the timer would remove
+// them, so the commit takes the timer's other events one by one instead.
+func (ex *Executor) stopTicks() (lost []store.InboxEntry, err error) {
+	c := &ex.batch.commit
+	hadSchedule := func(timer string) bool { return hasSchedule(ex.Stored, timer) }
 	// Stops lists the timers that the commit stops or sets again.
-	if !slices.ContainsFunc(ex.batch.commit.Stops, hasSchedule) {
+	if !slices.ContainsFunc(c.Stops, hadSchedule) {
 		return nil, nil
 	}
+	var stopped []store.InboxEntry
+	var spared []string
 	_, err = ex.inbox.FindLasting(ex.ctx, func(e *store.InboxEntry) (stop bool) {
-		isStoppedTick := record.IsTick(&e.Event) && slices.Contains(ex.batch.commit.Stops, timerOfTick(e))
-		isParkedOrOverdue := e.Parked || record.TickOf(&e.Event).Before(time.Now())
-		if isStoppedTick && isParkedOrOverdue && !ex.batch.hasTaken(e.Seq) {
-			lost = append(lost, *e)
+		if !slices.Contains(c.Stops, e.Name) || ex.batch.hasTaken(e.Seq) {
+			return false
+		}
+		goesOn := !ex.batch.replacesFinished && hasSchedule(c.Execution, e.Name)
+		if e.Parked && record.IsTick(&e.Event) && goesOn {
+			spared = append(spared, e.Name)
+		} else {
+			stopped = append(stopped, *e)
 		}
 		return false
 	})
-	return lost, fault.Unreachable(err)
+	if err != nil {
+		return nil, fault.Unreachable(err)
+	}
+	isSpared := func(timer string) bool { return slices.Contains(spared, timer) }
+	c.Stops = slices.DeleteFunc(slices.Clone(c.Stops), isSpared)
+	for _, e := range stopped {
+		if isSpared(e.Name) {
+			c.Take(&e)
+		}
+		if record.IsTick(&e.Event) && (e.Parked || record.TickOf(&e.Event).Before(time.Now())) {
+			lost = append(lost, e)
+		}
+	}
+	return lost, nil
+}
+
+func hasSchedule(x *store.Execution, timer string) bool {
+	_, found, _ := record.ScheduleOf(x, timer)
+	return found
 }
 
 // timerOfTick returns the name of the timer that has sent the tick e.

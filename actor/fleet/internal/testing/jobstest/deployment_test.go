@@ -40,26 +40,22 @@ func TestJobWithOptionalFieldsRunsOnAnyPayload(t *testing.T) {
 	}
 }
 
-func TestTickThatANewScheduleRemovesIsLogged(t *testing.T) {
-	for _, expr := range []string{"@daily", "off"} {
-		t.Run(expr, func(t *testing.T) {
-			inMemory(t, func(t *testing.T, eng engine.Engine) {
-				var log harness.Logbook
-				job := func(context.Context, time.Time) error { return fleet.Permanent(errors.New("no ledger")) }
-				f := open(t, eng)
-				fleet.Periodic(f, "invoices", "@every 10s", job)
-				stop := run(t, f)
-				time.Sleep(15 * time.Second)
-				stop()
-				f = open(t, eng, log.Option())
-				fleet.Periodic(f, "invoices", expr, job)
-				run(t, f)
-				time.Sleep(4 * time.Second)
-				got := log.Lines("removed with its schedule")
-				if len(got) != 1 || !strings.Contains(got[0], "T00:00:10") || !strings.Contains(got[0], "no ledger") {
-					t.Errorf("the log has %q", got)
-				}
-			})
-		})
-	}
+func TestTickThatIsRemovedWithItsScheduleIsLogged(t *testing.T) {
+	inMemory(t, func(t *testing.T, eng engine.Engine) {
+		var log harness.Logbook
+		job := func(context.Context, time.Time) error { return fleet.Permanent(errors.New("no ledger")) }
+		f := open(t, eng)
+		fleet.Periodic(f, "invoices", "@every 10s", job)
+		stop := run(t, f)
+		time.Sleep(15 * time.Second)
+		stop()
+		f = open(t, eng, log.Option())
+		fleet.Periodic(f, "invoices", "off", job)
+		run(t, f)
+		time.Sleep(4 * time.Second)
+		got := log.Lines("removed with its schedule")
+		if len(got) != 1 || !strings.Contains(got[0], "T00:00:10") || !strings.Contains(got[0], "no ledger") {
+			t.Errorf("the log has %q", got)
+		}
+	})
 }

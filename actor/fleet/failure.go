@@ -33,11 +33,11 @@ func (f Failure) Error() string { return f.Reason }
 //     failure handler.
 //   - If the failure handler returns [Reject] for a call, the event is removed, nothing changes, and the caller
 //     gets the rejection.
-//   - If the failure handler returns any other error, the event is parked with both errors. [Fleet.Replay] then
-//     runs the failure handler again rather than the original handler, because part of the work may have been
-//     undone.
+//   - If the failure handler returns any other error, it is retried. After its last attempt, the event is parked with
+//     both errors. [Fleet.Replay] then runs the failure handler again rather than the original handler, because part
+//     of the work may have been undone.
 //
-// The failure handler has one attempt, unless opts includes [WithMaxAttempts]. It runs under the limits of
+// The failure handler has as many attempts as its definition, unless opts includes [WithMaxAttempts]. It runs under the limits of
 // the event's own handler, and the execution's later events wait until it has finished.
 //
 // The failure handler runs whether the last attempt ended with an error, a panic, a timeout or a commit that
@@ -53,7 +53,6 @@ func (f Failure) Error() string { return f.Reason }
 func OnFailure[S any](d *Definition[S], handle func(ctx context.Context, s *Step[S], failure Failure) error, opts ...Option) {
 	mustHaveFunction(d.d.name, handle != nil)
 	inherited := d.d.options
-	inherited.maxAttempts = 1
 	o, err := inherited.with(ofHandler, opts)
 	if err == nil && len(o.limits) > len(inherited.limits) {
 		err = &store.InvalidError{Field: "WithLimit", Reason: "does not apply to OnFailure, which uses the limits of the event's handler"}

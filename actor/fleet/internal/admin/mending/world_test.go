@@ -82,7 +82,7 @@ func (w *world) define() {
 			return f
 		}
 		return nil
-	})
+	}, fleet.WithMaxAttempts(1))
 }
 
 func (w *world) note(s string) { w.mu.Lock(); defer w.mu.Unlock(); w.runs = append(w.runs, s) }

@@ -121,8 +121,11 @@ func (w *world) complete(x *execution) {
 		do = fatal
 	}
 	switch {
+	case e.exhausted && r.onFailure == fails && !e.mended && e.fallbacks+1 < attempts:
+		e.fallbacks++
+		e.place, e.due = backoff, due{w.epoch + r.backoffEpochs(), 0}
 	case e.exhausted && (r.onFailure == declines && !r.unparked || r.onFailure == fails && !e.mended):
-		e.exhausted = r.onFailure == fails
+		e.exhausted, e.fallbacks = r.onFailure == fails, 0
 		w.giveUp(x, e)
 	case e.exhausted:
 		w.succeed(x, *e)

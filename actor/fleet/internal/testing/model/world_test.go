@@ -100,6 +100,8 @@ type event struct {
 	began    int // the last tick before its handler did
 	set      int // likewise, before it was set
 	attempts int
+	// fallbacks counts the attempts of OnFailure that have failed.
+	fallbacks int
 	// covered tells that a cancellation came after it, and withdrawn that it must not restart its id.
 	covered, withdrawn bool
 	// joined tells that it waited when its workflow's run ended, and so belongs to that run.
@@ -258,7 +260,7 @@ func (w *world) describe() (text string) {
 			case e.place == parked:
 				v.parked = append(v.parked, e.name)
 			default:
-				v.waiting = append(v.waiting, tried(e.name, e.attempts))
+				v.waiting = append(v.waiting, tried(e.name, e.attempts+e.fallbacks))
 			}
 		}
 		for _, c := range x.callers {

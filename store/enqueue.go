@@ -12,11 +12,12 @@ import (
 
 	"github.com/quorate/quorate/internal/base/clock"
 	"github.com/quorate/quorate/internal/base/ids"
+	"github.com/quorate/quorate/internal/sql/inboxrow"
 	"github.com/quorate/quorate/internal/sql/plan"
 	"github.com/quorate/quorate/store/engine"
 )
 
-// To enqueue is to send an event to a new id. Its key counts within its definition and the id's prefix: see receipt.go in package plan.
+// To enqueue is to send an event to a new id. Its key counts within its definition and its prefix: see receipt.go in package plan.
 // An event with a claim has no key, and its id may have been used before: see claim.go.
 
 // Receipt is the result of enqueuing a job or a workflow run. Package fleet exports it as
@@ -31,12 +32,14 @@ type Receipt struct {
 
 func receiptFor(own, holder string) Receipt { return Receipt{ID: holder, Duplicate: holder != own} }
 
-// setEnqueueKey adds a deduplication key to w, which sends one event. The key's scope is the definition and the id's
-// prefix.
-func (s *Store) setEnqueueKey(w *plan.Write, key string) {
+// setEnqueueKey adds a deduplication key to w, which sends one event. The key's scope is the definition and the prefix
+// that start names. A prefix that its id has only inherited does not count.
+func (s *Store) setEnqueueKey(w *plan.Write, key string, start *Event) {
 	e := &w.Plain.Sends[0]
 	scope := strconv.Quote(e.Definition)
-	if prefix, _ := ids.Cut(e.ID); prefix != "" {
+	var prefix string
+	_, _ = start.Meta.Get(inboxrow.PrefixKey, &prefix) // Its sender has set a text.
+	if prefix != "" {
 		scope += strconv.Quote(prefix)
 	}
 	sum := sha256.Sum256([]byte(scope + "/" + key))
@@ -52,7 +55,7 @@ func (b bridge) PrepareEnqueue(key string, e Send) (*Write, error) {
 	}
 	w, err := b.s.PrepareSend(e)
 	if err == nil && key != "" {
-		b.s.setEnqueueKey(&w.encoded, key)
+		b.s.setEnqueueKey(&w.encoded, key, &e.Event)
 	}
 	return w, err
 }
@@ -73,7 +76,7 @@ func (s *Store) enqueueWithin(key string, e Send, mark string) ([]engine.Stateme
 		return nil, "", err
 	}
 	w := &plan.Write{Kind: plan.KindSend, Plain: &plan.Plain{Sends: rows}}
-	s.setEnqueueKey(w, key)
+	s.setEnqueueKey(w, key, &e.Event)
 	return plan.EnqueueWithin(w, s.traits.Dialect, s.sendTables, mark), w.OnceKey(), nil
 }
 

@@ -26,6 +26,19 @@ type Receipt = store.Receipt
 // Enqueue blocks only while the store's queue is full, and no longer than ctx allows. It returns the same errors as
 // [Fleet.Send]. It also returns [store.ErrInvalid] if [Unique] is given without For, or if the method's kind is not [Start].
 //
+// # Inside a job, handler or workflow step
+//
+// If ctx belongs to such work, a generated id inherits its tenant: see [Under]. The job is enqueued at once, and stays
+// even if the attempt fails. Use [EnqueueTo] to enqueue only if it succeeds.
+//
+// A retry does not enqueue the job again, but gets the first receipt with Duplicate set. For that, a call without Once, For or
+// Unique gets a Once key. The key is derived from the idempotency key of the work, the method, the input, and the number of equal
+// calls that the attempt has made before. So a retry that passes another input, such as the current time, enqueues another
+// job. So does an operator's retry after the key has expired.
+//
+// Work that has returned [Again] enqueues anew when it wakes, and so does a job that is run again with a new idempotency key.
+// Calls in a middleware, EnqueueTx and EnqueueStatements get no key.
+//
 // # With Once
 //
 // A [Once] key is scoped to the definition and the prefix of Under, and is separate from the keys of Send. If several callers
@@ -47,7 +60,7 @@ func (m *Method[In, Out]) Enqueue(ctx context.Context, in In, opts ...SendOption
 func (a *address) enqueue(ctx context.Context, in any, opts []SendOption) *actor.Future[Receipt] {
 	s, err := a.newEnqueuing(ctx, in, opts)
 	if err == nil {
-		s.noteIfRepeatable(ctx)
+		err = s.guardAgainstRetry(ctx, s.prefix)
 	}
 	return hidden.Of(a.Fleet.store).Enqueue(ctx, s.try, s.once, s.Send, err)
 }
@@ -103,8 +116,8 @@ func (a *address) enqueueStatements(ctx context.Context, in any, opts []SendOpti
 }
 
 // EnqueueTo enqueues from inside a job, a handler or a workflow step. As with [Exec], the request is added to the
-// commit of the work that ctx belongs to, so the receipt is valid only if the current attempt succeeds. If the
-// current work has a prefix from [Under], the new id inherits it.
+// commit of the work that ctx belongs to, so the receipt is valid only if the current attempt succeeds. The new
+// id inherits the tenant of the current work: see [Under].
 //
 // Without [For], EnqueueTo generates a different id in each attempt. With For, duplicates are dropped later, when
 // the calling job commits, so the receipt's Duplicate field is always false. If the request duplicates a finished
@@ -146,8 +159,12 @@ func (a *address) newEnqueuing(ctx context.Context, in any, opts []SendOption) (
 		s.ExecutionID = s.prefix + s.ExecutionID
 		record.SetPrefix(&s.Event, s.prefix)
 		a.Fleet.warnOfOpenPrefix(&s)
+	} else if call := invoke.CallOf(ctx); call != nil && s.subject == "" {
+		_, id := call.Execution()
+		s.ExecutionID = record.PrefixOfGenerated(id, call.Prefix) + s.ExecutionID
 	}
 	if s.subject != "" {
+		a.Fleet.markIfSuccessor(ctx, &s)
 		err = a.Fleet.claimSubject(ctx, &s)
 	} else if s.At.IsZero() {
 		record.MarkNewID(&s.Event)

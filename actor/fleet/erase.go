@@ -4,7 +4,9 @@ import (
 	"context"
 
 	"github.com/quorate/quorate/actor/fleet/internal/erasure"
+	"github.com/quorate/quorate/internal/base/names"
 	"github.com/quorate/quorate/internal/sql/cleanup"
+	"github.com/quorate/quorate/store"
 )
 
 // Erased counts what [Fleet.Erase] or [Fleet.ErasePrefix] removed. Executions includes descendants. Events
@@ -57,14 +59,23 @@ func (f *Fleet) Erase(ctx context.Context, id string) (Erased, error) {
 	return Erased(n), err
 }
 
-// ErasePrefix is like [Fleet.Erase], but erases all ids that begin with prefix. End the prefix with a
-// separator, because "customer/1" also matches "customer/17". An empty prefix is rejected.
+// ErasePrefix is like [Fleet.Erase], but erases all ids that begin with prefix. The prefix must end with a separator,
+// which is any character but a letter or a digit, because "customer/1" would also match "customer/17". Otherwise the
+// error matches [store.ErrInvalid], and nothing is erased.
 //
-// ErasePrefix finds work that was enqueued with [Under], and everything that this work enqueued with
-// [EnqueueTo]. It cannot find jobs that were enqueued without a prefix, and logs one warning if the database
-// may contain any. Search for those jobs by their input, in the view quorate_jobs or with "quorate jobs", and
-// pass their ids to Erase.
+// ErasePrefix also finds the jobs that have inherited the prefix: see [Under]. It cannot find jobs that were enqueued
+// without a prefix, and logs one warning if the database may contain any. Search for those jobs by their input, in the
+// view quorate_jobs or with "quorate jobs", and pass their ids to Erase.
 func (f *Fleet) ErasePrefix(ctx context.Context, prefix string) (Erased, error) {
+	if prefix != "" && !names.EndsWithSeparator(prefix) {
+		return Erased{}, &store.InvalidError{Field: "prefix", Reason: "does not end with a separator such as /, so it may match the ids of others; add one, or use EraseRawPrefix"}
+	}
+	return f.EraseRawPrefix(ctx, prefix)
+}
+
+// EraseRawPrefix is like [Fleet.ErasePrefix], but accepts a prefix without a final separator. "customer/1" then erases
+// "customer/17" too. An empty prefix is rejected.
+func (f *Fleet) EraseRawPrefix(ctx context.Context, prefix string) (Erased, error) {
 	n, err := f.erasure(prefix, true).Audited(ctx, f.tables())
 	return Erased(n), err
 }

@@ -228,6 +228,8 @@ func Traceparent(span string) SendOption {
 // belongs to another definition, because the execution that has the id might be removed before the event is handled.
 // If that execution still exists by then, the event is parked.
 //
+// If ctx belongs to a job, handler or workflow step, a retry of that work does not send the event again: see [Method.Enqueue].
+//
 // data must encode to a JSON object, and nil means {}. Send blocks only while the store's in-memory queue is
 // full, until there is room or ctx ends. The future fails with the same errors as [actor.Store.Send].
 func (f *Fleet) Send(ctx context.Context, definition, id, kind string, data any, opts ...SendOption) *actor.DoneFuture {
@@ -237,10 +239,12 @@ func (f *Fleet) Send(ctx context.Context, definition, id, kind string, data any,
 
 // send sends what newSending has returned.
 func (f *Fleet) send(ctx context.Context, s *sending, err error) *actor.DoneFuture {
+	if err == nil {
+		err = s.guardAgainstRetry(ctx, s.ExecutionID)
+	}
 	if err != nil {
 		return f.store.RejectSend(ctx, err)
 	}
-	s.noteIfRepeatable(ctx)
 	to := f.store
 	if s.try {
 		to = to.Try()
@@ -251,11 +255,13 @@ func (f *Fleet) send(ctx context.Context, s *sending, err error) *actor.DoneFutu
 	return to.Send(ctx, s.Send)
 }
 
-// noteIfRepeatable lets a job, handler or step that sends apart from its commit be warned of its retry.
-func (s *sending) noteIfRepeatable(ctx context.Context) {
+// guardAgainstRetry gives a key to what a job, handler or step sends outside its commit, unless the caller has said how
+// duplicates are treated. target is that of [invoke.KeyOfSend].
+func (s *sending) guardAgainstRetry(ctx context.Context, target string) (err error) {
 	if s.once == "" && s.subject == "" && !record.IsUnique(&s.Event) {
-		invoke.NoteSend(ctx, s.DefinitionID)
+		s.once, err = invoke.KeyOfSend(ctx, &s.Send, target)
 	}
+	return err
 }
 
 // newSending returns an event for an id that the caller has given.
@@ -277,6 +283,7 @@ func (f *Fleet) prepare(ctx context.Context, definition, id, kind string, data a
 		option.Apply(&changed, opts)
 		s = changed
 	}
+	f.markIfSuccessor(ctx, &s)
 	err = cmp.Or(s.invalid, f.process.Complete(ctx, &s.Send))
 	return s, err
 }

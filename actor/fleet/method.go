@@ -76,6 +76,8 @@ func OnCall[S, In, Out any](d *Definition[S], kind string, handle func(ctx conte
 // queue when it falls due. A job is parked if its id belongs to another definition, or to a record of [actor.RecordsOf].
 //
 // [Fleet.Cancel] cancels the context of a running job. If the job's function still succeeds, the job ends as done.
+// Its successors are cancelled in either case: the jobs that it has enqueued at its own id, and those of the same
+// definition that it has enqueued with [EnqueueTo] under a generated id.
 // A job that has already failed permanently still completes its [OnJobFailure] handler.
 //
 // # Changing the input type

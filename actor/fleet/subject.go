@@ -106,3 +106,12 @@ func (f *Fleet) checkSuccessor(ctx context.Context, s *sending) error {
 	}
 	return nil
 }
+
+// markIfSuccessor applies [record.MarkSuccessor] to a start that a running job sends to its own id.
+func (f *Fleet) markIfSuccessor(ctx context.Context, s *sending) {
+	call := invoke.CallOf(ctx)
+	if call == nil || s.Event.Kind != Start || !call.IsRunningJob(f.store, s.DefinitionID, s.ExecutionID) {
+		return
+	}
+	record.MarkSuccessor(&s.Event, call.Event)
+}

@@ -1,11 +1,9 @@
 package fleet
 
 import (
-	"unicode"
-	"unicode/utf8"
-
 	"github.com/quorate/quorate/actor/fleet/internal/erasure"
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
+	"github.com/quorate/quorate/internal/base/names"
 	"github.com/quorate/quorate/store"
 )
 
@@ -16,9 +14,13 @@ import (
 //
 // [Once] keys and [For] subjects are scoped to the prefix, so two tenants can use the same ones.
 //
-// The prefix from Under is inherited, at any depth, by jobs started with [EnqueueTo] and by spawned children. To
-// override it, pass another Under to EnqueueTo. A child with an explicit id keeps that id, but still passes the
-// prefix on.
+// The ids that are generated for a job, handler or workflow step inherit its prefix, at any depth. That covers all forms
+// of Enqueue, [EnqueueTo] and spawned children. To override the prefix, pass another Under. A child with an explicit id
+// keeps that id, but still passes the prefix on. Work that was not enqueued with Under passes on its own id up to the last
+// slash among the first 256 bytes, so the handler of "acme/17" enqueues under "acme/".
+//
+// An inherited prefix does not change the scope of a Once key, or an id from For. The exception is EnqueueTo with For, which
+// uses a prefix that was given with Under.
 //
 // Under works with all forms of Enqueue. The error matches [store.ErrInvalid] in these cases:
 //
@@ -53,8 +55,7 @@ func (s *sending) checkGivenID() error {
 // warnOfOpenPrefix reports a prefix that runs into the digits behind it. The jobs of "customer/7" would pass for those of
 // "customer/70".
 func (f *Fleet) warnOfOpenPrefix(s *sending) {
-	last, _ := utf8.DecodeLastRuneInString(s.prefix)
-	if unicode.IsLetter(last) || unicode.IsDigit(last) {
+	if !names.EndsWithSeparator(s.prefix) {
 		f.process.WarnOfMistake(s.DefinitionID, s.ExecutionID,
 			"fleet: the prefix of Under has no final separator, so limits and erasures may mix up tenants; end it with a separator such as /")
 	}

@@ -139,8 +139,8 @@ func TestPrefixReachesAllThatWorkStarts(t *testing.T) {
 		harness.Must(t, err)
 		f.Advance(5 * time.Second)
 
-		// A tenant has its run, one child and three mails. An id of the caller's passes nothing on.
-		for prefix, want := range map[string]int{"acme/": 5, "globex/": 5, "initech/": 1, "staff/": 3} {
+		// A tenant has its run, one child and three mails. Without Under, the child with a chosen id passes on its own prefix.
+		for prefix, want := range map[string]int{"acme/": 5, "globex/": 5, "initech/": 4, "staff/": 3} {
 			if got := harness.Count(t, f.Fleet, "quorate_jobs WHERE id LIKE '"+prefix+"%'"); got != want {
 				t.Errorf("%d jobs are under %s, want %d", got, prefix, want)
 			}

@@ -127,7 +127,7 @@ func (s *service) holdIfClosed(ctx context.Context, next func(context.Context) e
 }
 
 // cancel stops all work for a tenant that has given notice. One call of CancelJobs is not enough, because a running job may
-// still succeed and enqueue its successor.
+// still succeed and enqueue a job of another kind.
 func (s *service) cancel(ctx context.Context, tenant string) error {
 	if err := closeTenant(ctx, s.db, tenant); err != nil {
 		return err

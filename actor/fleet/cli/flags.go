@@ -24,6 +24,7 @@ type flags struct {
 	json, yes, all, roots, change, retrying, exact bool
 	definition, parent, errorText, exec            string
 	prefix, contains, step, group, job             string
+	raw                                            bool
 	state                                          selection.State
 	newest, down, named, anyDefinition, waiting    bool
 	db, by, listen, tool                           string
@@ -66,6 +67,7 @@ func (f *flags) set() *flag.FlagSet {
 	s.Func("finished", "finished more than this `TIME` ago, or before a date (2026-01-31, in UTC)", timeFilter(&f.finished))
 	s.Func("since", "with a commit, or for jobs an attempt, within this `TIME`, or since a date", timeFilter(&f.since))
 	s.Func("prefix", "whose id begins with this `TEXT`", textFilter(&f.prefix))
+	s.BoolVar(&f.raw, "raw", false, "accept a -prefix that does not end with a separator")
 	s.Func("contains", "with this `TEXT` in their error, ignoring case", textFilter(&f.contains))
 	s.Func("job", "an earlier failed job of the id, by the `KEY` that show lists", textFilter(&f.job))
 	s.Func("step", "runs that are at the step `NAME`", textFilter(&f.step))

@@ -73,7 +73,7 @@ var operations = map[string]operation{
 	},
 	"erase": {
 		call: func(ctx context.Context, f *fleet.Fleet) (int, error) {
-			erased, err := f.ErasePrefix(ctx, "open")
+			erased, err := f.EraseRawPrefix(ctx, "open")
 			return erased.Executions, err
 		},
 		command: "erase -yes -prefix open",

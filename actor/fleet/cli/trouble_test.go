@@ -154,7 +154,7 @@ func TestAnOutageUnderStepsShows(t *testing.T) {
 		w.says("list -contains REFUSED -prefix acme/11", `acme/11 +order +running +charge \(retrying, 24 attempts left\)`)
 		w.says("list -step charge -limit all", `acme/118 `, `!well/`)
 		w.says("list -state sleeping", `well/29 +order +running +cool off \(sleeping\)`, `!acme/`)
-		w.says("show basket/0", `Its child \w+ is held up in order at step "charge": payment 0: connection refused`)
+		w.says("show basket/0", `Its child basket/\w+ is held up in order at step "charge": payment 0: connection refused`)
 		w.says("steps", `basket +order +awaiting +1 `, `order +charge +retrying +`+counted+` +20s`, `order +cool off +sleeping +30`)
 		w.says("?view=steps", `charge payment \d+: connection refused retrying `+counted+` 20s`, `\?definition=order&amp;state=retrying&amp;step=charge&amp;view=executions`)
 		w.says("?definition=order&state=retrying&step=charge&view=executions", counted+` executions`, `charge \(retrying, 24 attempts left\)`, `Next page`, `!well/`)

@@ -1,6 +1,8 @@
 package flow
 
 import (
+	"maps"
+
 	"github.com/quorate/quorate/actor/fleet/internal/data/stream"
 	"github.com/quorate/quorate/actor/fleet/internal/executor/invoke"
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
@@ -33,7 +35,10 @@ func (m *machine) voidEndedSteps() {
 // voidOf selects the entries of a step. If a retry of the run may go on with it, the pages before its cursors stay.
 func voidOf(keyPrefix string, step *runlog.Entry, mayGoOn bool) stream.Void {
 	v := stream.Void{Key: keyPrefix + step.KeySuffix()}
-	if mayGoOn && len(step.Cursors) > 0 {
+	cursors := maps.Clone(step.Cursors)
+	delete(cursors, record.SnoozesCursor)
+	delete(cursors, record.KeptByCursors)
+	if mayGoOn && len(cursors) > 0 {
 		v.FromPage = invoke.OpenPage(step.Cursors[record.KeptByCursors])
 	}
 	return v

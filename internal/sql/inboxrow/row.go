@@ -60,6 +60,9 @@ const CancelledLate = "quorate_cancelled_late"
 // FirstSeq is in the Meta of an event that was sent again, and holds its first sequence number.
 const FirstSeq = "quorate_first_seq"
 
+// PrefixKey holds the prefix of fleet.Under. It is in the Meta of a start, and in the History of the execution that the start begins.
+const PrefixKey = "quorate_prefix"
+
 // Packed is the only member of an object that stands for another JSON value.
 const Packed = "$value"
 

@@ -29,7 +29,7 @@ func (s *Step) Spawn(definition string, data any) (id string) {
 
 // childID returns the id of a child for which the code has chosen none.
 func (s *Step) childID(start *store.Event) string {
-	return record.PrefixOf(s.Commit.Execution) + start.ID
+	return record.PrefixOfGenerated(s.ID, record.PrefixOf(s.Commit.Execution)) + start.ID
 }
 
 func (s *Step) startChild(definition, id string, p record.Parent, e store.Event) {

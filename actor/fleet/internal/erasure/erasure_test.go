@@ -104,7 +104,7 @@ func await[T any](t *testing.T, f interface {
 func erasePrefix(t *testing.T, f *fleet.Fleet, prefix string) (total fleet.Erased) {
 	t.Helper()
 	surely(t, func() error {
-		n, err := f.ErasePrefix(t.Context(), prefix)
+		n, err := f.EraseRawPrefix(t.Context(), prefix)
 		total = fleet.Erased{Executions: total.Executions + n.Executions, Events: total.Events + n.Events, Replies: total.Replies + n.Replies}
 		return err
 	})

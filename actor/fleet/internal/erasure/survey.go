@@ -219,13 +219,13 @@ func (s *survey) examine(ctx context.Context, some []*victim) error {
 
 // claim adds the children that a parent names. Retention may have removed one, and left its children or its
 // parked events. An id that the application chose may be another's by now, so only those from Spawn count.
-// They have the prefix that the parent passes on.
+// They have the prefix that the parent passes on. prefix is the stored one, and release 0.12 passed on no other.
 func (s *survey) claim(parent, prefix string, children ...string) {
 	for _, id := range children {
 		if s.byID[parent].chosen {
 			s.namedBy[id] = parent
 		}
-		if ids.IsUnder(id, prefix) {
+		if ids.IsUnder(id, prefix) || ids.IsUnder(id, record.PrefixOfGenerated(parent, prefix)) {
 			s.add(id)
 		} else if !s.Target.covers(id) {
 			s.named = append(s.named, id)

@@ -26,7 +26,9 @@ func (o Operator) FindParent(ctx context.Context, x *store.Execution) error {
 		return nil
 	}
 	start, err := o.EventsOf(x.DefinitionID, x.ID).FindLasting(ctx, func(e *store.InboxEntry) bool {
-		return record.StartsChild(e) && record.PrefixIn(&e.Event) == prefix
+		parent, isChild := record.ParentIn(&e.Event)
+		stored := record.PrefixIn(&e.Event) // Release 0.12 gave a child no other prefix than this.
+		return isChild && (prefix == stored || prefix == record.PrefixOfGenerated(parent.ID, stored))
 	})
 	record.Adopt(x, start)
 	return err

@@ -139,7 +139,8 @@ func (w *work) findReruns(ctx context.Context, plans []*plan) (map[string]bool, 
 // an id must not run at the same time.
 func idOfRerun(job joblist.Row) string {
 	if hasGeneratedID(job) {
-		return job.Prefix + job.Record.Fingerprint(job.ID)
+		prefix, _ := ids.Cut(job.ID)
+		return prefix + job.Record.Fingerprint(job.ID)
 	}
 	return job.ID
 }
@@ -147,11 +148,12 @@ func idOfRerun(job joblist.Row) string {
 // hasGeneratedID reports whether a job's id comes from Enqueue or from a rerun. An application's own id can have the same form, as
 // an MD5 sum does, but it does not begin with the time at which the job was sent.
 func hasGeneratedID(job joblist.Row) bool {
-	if !ids.IsUnder(job.ID, job.Prefix) {
+	prefix := record.PrefixOfGenerated(job.ID, job.Prefix)
+	if !ids.IsUnder(job.ID, prefix) {
 		return false
 	}
 	const timeDigits = 12
-	digits := job.ID[len(job.Prefix):]
+	digits := job.ID[len(prefix):]
 	made, _ := strconv.ParseInt(digits[:timeDigits], 16, 64) // IsUnder has checked the digits.
 	return digits == job.RerunOf || job.SentAt.Sub(time.UnixMilli(made)).Abs() < time.Second
 }

@@ -125,6 +125,7 @@ func (ex *Executor) PerformStep(s *effects.Step, e *store.InboxEntry, isFirstEve
 	}
 	if x.Status.Finished() {
 		ex.recordFinishedJob(x, e)
+		ex.cancelSuccessors(s, e)
 		s.Ended() // This tells the parent and the callers, and cancels the children of a cancelled execution.
 		ex.wakeForParkedStart(s)
 	}

@@ -1,6 +1,10 @@
 package invoke
 
-import "context"
+import (
+	"context"
+
+	"github.com/quorate/quorate/actor"
+)
 
 // Some methods of the fleet, such as Erase, must know whether a handler, turn or publisher is calling them, and for
 // which execution. This file finds that out from their context.
@@ -26,6 +30,13 @@ func RunningCallOf(ctx context.Context) *Call {
 
 // Execution returns the definition and the id of the call's execution.
 func (c *Call) Execution() (definition, id string) { return c.task.Scheduled.Definition, c.task.ID }
+
+// IsRunningJob reports whether the call is that of a job which is running at an id of the store s.
+func (c *Call) IsRunningJob(s *actor.Store, definition, id string) bool {
+	t := c.task
+	isAtID := t.Process.Store == s && t.Scheduled.Definition == definition && t.ID == id
+	return isAtID && c.isRunning() && t.Process.Rules(definition).Job
+}
 
 // RequireStoredEvent returns nil if the call's event is stored in the inbox. A direct call is stopped with an error
 // instead, and its event then goes through the inbox.

@@ -201,7 +201,7 @@ func (cp *Checkpoints) saveBundle(b *bundles.Bundle) error {
 		if bytes > maxShelfBytes {
 			return aboveLimit("size of what the event's checkpoints keep", bytes, maxShelfBytes)
 		}
-		err := cp.retryRequest(func() error {
+		err := cp.call.retryRequest(func() error {
 			_, err := t.Process.Store.SaveCheckpoint(t.Ctx, cp.event, row)
 			return err
 		})

@@ -98,7 +98,7 @@ func CheckpointsOf(ctx context.Context, name string) (*Checkpoints, error) {
 
 // checkName returns a permanent error unless name is a valid name for a checkpoint of the application.
 func checkName(name string) error {
-	if strings.HasPrefix(name, record.KeptPrefix) {
+	if strings.HasPrefix(name, record.KeptPrefix) || name == record.SnoozesCursor {
 		return fault.Permanent(&store.InvalidError{Field: "name", Reason: "is reserved"})
 	}
 	return fault.Permanent(names.Check("name", name, maxCheckpointName))
@@ -135,7 +135,7 @@ func (cp *Checkpoints) load() error {
 func (cp *Checkpoints) read() (checkpoints []store.Checkpoint, _ *bundles.Shelf, _ error) {
 	t := cp.call.task
 	var rows, bundleRows []store.Checkpoint
-	err := cp.retryRequest(func() (err error) {
+	err := cp.call.retryRequest(func() (err error) {
 		const allNames = ""
 		rows, err = t.Process.Store.Sync().Checkpoints(t.Ctx, cp.event, allNames)
 		return err
@@ -146,7 +146,7 @@ func (cp *Checkpoints) read() (checkpoints []store.Checkpoint, _ *bundles.Shelf,
 	for _, row := range rows {
 		if strings.HasPrefix(row.Name, record.KeptPrefix) {
 			bundleRows = append(bundleRows, row)
-		} else {
+		} else if row.Name != record.SnoozesCursor {
 			checkpoints = append(checkpoints, row)
 		}
 	}
@@ -160,19 +160,19 @@ func (cp *Checkpoints) read() (checkpoints []store.Checkpoint, _ *bundles.Shelf,
 // retryRequest calls try, a database request, until it succeeds, fails permanently, or the handler's context ends. If
 // the event's row is gone, it also cancels the handler. The first try is made even if the context has already ended,
 // because a result that has been computed is worth storing.
-func (cp *Checkpoints) retryRequest(try func() error) error {
+func (c *Call) retryRequest(try func() error) error {
 	for pauses := retry.Pauses(); ; {
 		switch err := try(); {
 		case errors.Is(err, store.ErrGone): // The event was discarded, or handled by another process.
-			cp.call.cancel(fault.ErrStopped)
+			c.cancel(fault.ErrStopped)
 			return fmt.Errorf("%w: %w", fault.ErrStopped, err)
 		case errors.Is(err, store.ErrInvalid):
 			return fault.Permanent(err)
 		case err == nil, attempt.Refused(err):
 			return err
 		default:
-			cp.call.task.Host.LogUnreachable(err)
-			if !retry.Sleep(cp.call.Ctx, pauses.NextBackOff()) {
+			c.task.Host.LogUnreachable(err)
+			if !retry.Sleep(c.Ctx, pauses.NextBackOff()) {
 				return fault.Unreachable(err)
 			}
 		}
@@ -380,7 +380,7 @@ func (cp *Checkpoints) save(c store.Checkpoint) (stored store.Checkpoint, err er
 		return stored, err
 	}
 	t := cp.call.task
-	err = cp.retryRequest(func() (err error) {
+	err = cp.call.retryRequest(func() (err error) {
 		stored, err = t.Process.Store.SaveCheckpoint(t.Ctx, cp.event, c)
 		return err
 	})

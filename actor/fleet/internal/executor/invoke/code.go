@@ -1,6 +1,7 @@
 package invoke
 
 import (
+	"cmp"
 	"context"
 	"sync"
 	"sync/atomic"
@@ -28,9 +29,10 @@ type Code struct {
 
 	stepName, key string // the name of a workflow's step, if it is one, and the idempotency key
 	attempt       int
-	streamToken   attemptToken           // identifies this attempt in the entries that it emits
-	ledger        asked.Ledger           // the effects that the attempt has requested, for its checkpoints
-	sentTo        atomic.Pointer[string] // the definition of the latest send outside the commit: see NoteSend
+	streamToken   attemptToken             // identifies this attempt in the entries that it emits
+	ledger        asked.Ledger             // the effects that the attempt has requested, for its checkpoints
+	sendKeys      atomic.Pointer[sendKeys] // nil until the code sends outside its commit
+	isInside      atomic.Bool              // the code itself is running, and not only its middleware
 
 	// The cursors of a workflow's step are created when it first uses one.
 	cursorsOnce sync.Once
@@ -127,7 +129,11 @@ func (c *Code) run(middleware []Middleware, do Func) error {
 	s := c.step // callAndDetach clears c.step.
 	// The ledger records each effect that the code requests, so that checkpoints can store it and Settle can merge it.
 	s.Ledger = &c.ledger
-	if err := c.callAndDetach(middleware, do); err != nil {
+	err := c.callAndDetach(middleware, do)
+	if err != nil && fault.IsAgain(err) {
+		return cmp.Or(c.countSnooze(), err)
+	}
+	if err != nil {
 		return err
 	}
 	merged := s.Settle()
@@ -146,7 +152,7 @@ func (c *Code) callAndDetach(middleware []Middleware, do Func) error {
 		c.step = nil
 	}()
 	if len(middleware) == 0 {
-		return c.callAndWarnOfSends(c, do)
+		return c.callInside(c, do)
 	}
 	return c.callMiddleware(c, middleware, do)
 }

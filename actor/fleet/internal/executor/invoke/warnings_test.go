@@ -59,47 +59,6 @@ func (w *watched) wants(lines int, text string, others ...string) {
 
 func succeedWith[T any](_ context.Context, in T) (T, error) { return in, nil }
 
-func TestWarnsOfSendsThatARetryRepeats(t *testing.T) {
-	testkit.Slow(t)
-	watchWarnings(t, func(ctx context.Context, w *watched) {
-		mail := fleet.Job(w.Fleet, "mail", succeedWith[int])
-		var attempts atomic.Int32
-		flaky := func(name string, failure error, do func(context.Context), opts ...fleet.Option) {
-			fleet.Job(w.Fleet, name, func(ctx context.Context, _ int) (int, error) {
-				attempts.Add(1)
-				do(ctx)
-				return 0, failure
-			}, append(opts, fleet.WithMaxAttempts(4))...).Send(ctx, name+"/1", 0)
-		}
-		down := errors.New("down")
-		enqueue := func(ctx context.Context) { mail.Enqueue(ctx, 0) }
-		flaky("enqueues", down, enqueue)
-		flaky("sends", down, func(ctx context.Context) { mail.Send(ctx, "mail/1", 0) })
-		flaky("panics", nil, func(ctx context.Context) {
-			enqueue(ctx)
-			panic(down)
-		})
-
-		flaky("succeeds", nil, enqueue)
-		flaky("polls", fleet.Again(time.Hour), enqueue)
-		flaky("once", down, func(ctx context.Context) { mail.Enqueue(ctx, 0, fleet.Once("k")) })
-		flaky("unique", down, func(ctx context.Context) { mail.Send(ctx, "mail/2", 0, fleet.Unique()) })
-		flaky("commits", down, func(ctx context.Context) { _, _ = fleet.EnqueueTo(ctx, mail, 0) })
-		flaky("memo", down, func(ctx context.Context) {
-			_, _ = fleet.Memo(ctx, "mail", func(ctx context.Context, _ string) (fleet.Receipt, error) { return mail.Enqueue(ctx, 0).Await(ctx) })
-		})
-		flaky("reports", down, func(context.Context) {}, fleet.WithMiddleware(func(ctx context.Context, next func(context.Context) error) error {
-			enqueue(ctx)
-			return next(ctx)
-		}))
-		w.work()
-		w.wants(3, "EnqueueTo", "enqueues/1", "sends/1", "panics/1", "to=mail")
-		if n := attempts.Load(); n != 34 {
-			w.t.Errorf("%d attempts, want 34", n)
-		}
-	})
-}
-
 func TestWarnsOfUnexportedFieldsThatAreSet(t *testing.T) {
 	type payment struct {
 		To    string

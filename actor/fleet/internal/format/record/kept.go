@@ -7,3 +7,7 @@ const KeptPrefix = OwnPrefix + "kept/"
 // KeptByCursors is the name of the entry among the cursors of a workflow's step that holds the step's requests. Every
 // release leaves that entry in place until the step succeeds.
 const KeptByCursors = KeptPrefix + "all"
+
+// SnoozesCursor is the name of the cursor that counts how often an event's handler, or a workflow's step, has sent events outside
+// its commit and then asked to be called again.
+const SnoozesCursor = OwnPrefix + "snoozes"

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/internal/sql/inboxrow"
+	"github.com/quorate/quorate/internal/sql/plan"
 	"github.com/quorate/quorate/store"
 )
 
@@ -189,7 +190,7 @@ func MarkUnique(e *store.Event) { _ = e.Meta.Set(UniqueKey, true) }
 // IsUnique reports whether it is.
 func IsUnique(e *store.Event) bool { return e.Meta.Has(UniqueKey) }
 
-// firstSeq is in the Meta of an event that was sent again.
+// firstSeq is in the Meta of an event that was sent again, and of the successor of a job.
 const firstSeq = inboxrow.FirstSeq
 
 // KeepSeq prepares an event for being sent again, so that [SeqOf] stays the same.
@@ -197,6 +198,15 @@ func KeepSeq(e *store.InboxEntry) { _ = e.Event.Meta.Set(firstSeq, SeqOf(e)) }
 
 // SeqOf returns the number that an event got when it was first sent, by which a request to cancel covers it.
 func SeqOf(e *store.InboxEntry) int64 { return cmp.Or(get[int64](e.Event.Meta, firstSeq), e.Seq) }
+
+// MarkSuccessor makes a start the next run of the job that has sent it to its own id. A request to cancel that covers the job then
+// covers the successor too, even if that is stored later.
+func MarkSuccessor(start *store.Event, job *store.InboxEntry) {
+	_ = start.Meta.Set(firstSeq, SeqOf(job))
+	if transaction := get[string](job.Event.Meta, plan.TransactionKey); transaction != "" {
+		_ = start.Meta.Set(plan.TransactionKey, transaction)
+	}
+}
 
 // DuplicateChoice tells for which other event a unique job runs.
 type DuplicateChoice struct {

@@ -1,12 +1,33 @@
 package record
 
-import "github.com/quorate/quorate/store"
+import (
+	"strings"
 
-// Work that was enqueued under a prefix gives it to the ids that it generates. Its own id cannot tell that, since an
-// application may choose one of the same form. Releases up to 0.6 did not write the key.
+	"github.com/quorate/quorate/internal/base/ids"
+	"github.com/quorate/quorate/internal/base/names"
+	"github.com/quorate/quorate/internal/sql/inboxrow"
+	"github.com/quorate/quorate/store"
+)
 
-// prefixKey is in the Meta of a start, and in the History of the execution that the start begins.
-const prefixKey = "quorate_prefix"
+// Work that was enqueued under a prefix stores it, since the prefix is also the scope of subjects and keys. Releases up to 0.6
+// did not write the key.
+
+const prefixKey = inboxrow.PrefixKey
+
+// maxImpliedPrefix leaves room for the rest of an id.
+const maxImpliedPrefix = 256
+
+// PrefixOfGenerated returns the prefix of the ids that are generated for the work at an id. stored is its [PrefixOf].
+func PrefixOfGenerated(id, stored string) string {
+	if stored != "" || strings.HasPrefix(id, PeriodicPrefix) {
+		return stored
+	}
+	if inherited, isGenerated := ids.Cut(id); isGenerated && names.EndsWithSeparator(inherited) {
+		return inherited
+	}
+	head := id[:min(len(id), maxImpliedPrefix)]
+	return head[:strings.LastIndexByte(head, '/')+1]
+}
 
 // SetPrefix gives a start a prefix, unless that is empty.
 func SetPrefix(start *store.Event, prefix string) {

@@ -95,29 +95,45 @@ type Source struct {
 }
 
 // Emit returns the source of an entry that the calling goroutine emits.
-func (l *Ledger) Emit(in *Memo) (s Source) {
+func (l *Ledger) Emit(in *Memo) Source {
 	l.mu.Lock()
 	defer l.mu.Unlock()
+	s, p := l.source(in)
+	if p != nil {
+		s.Opens = !p.emitted
+		p.emitted = true
+	}
+	return s
+}
+
+// Stretch returns the [Source.Suffix] of the work that the calling goroutine is doing.
+func (l *Ledger) Stretch(in *Memo) string {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	s, _ := l.source(in)
+	return s.Suffix
+}
+
+// source also returns the position of the calling goroutine, or nil.
+func (l *Ledger) source(in *Memo) (s Source, p *position) {
 	if l.tracking == nil {
-		return s
+		return s, nil
 	}
 	g := l.caller()
 	m := g.within(in)
 	if m != nil {
 		s = Source{Suffix: "/" + m.name, Token: m.token}
 	}
-	p := l.positionsIn(m).of(g)
+	p = l.positionsIn(m).of(g)
 	if p == nil {
-		return s
+		return s, nil
 	}
-	s.Opens = !p.emitted
-	p.emitted = true
 	first := ""
 	if len(p.missed) > 0 {
 		first = p.missed[0]
 	}
 	s.Suffix += "/" + first + "@" + strconv.FormatInt(p.count, 10)
-	return s
+	return s, p
 }
 
 // Opened notes the digest of an entry that is the first of a page. That of the attempt's first page may be a heading, which

@@ -1,0 +1,40 @@
+package handlers
+
+import (
+	"slices"
+
+	"github.com/quorate/quorate/actor/fleet/internal/effects"
+	"github.com/quorate/quorate/actor/fleet/internal/format/record"
+	"github.com/quorate/quorate/actor/fleet/internal/rules/fault"
+	"github.com/quorate/quorate/actor/fleet/internal/rules/lifecycle"
+	"github.com/quorate/quorate/internal/base/ids"
+	"github.com/quorate/quorate/store"
+)
+
+// cancelSuccessors passes a request to cancel on to the jobs of the same definition that s enqueues under generated ids. s is the
+// step of a job that has ended all the same, and job is its start. Otherwise a chain of jobs would outrun the request.
+//
+// A successor at the job's own id needs none of this: see [record.MarkSuccessor].
+func (ex *Executor) cancelSuccessors(s *effects.Step, job *store.InboxEntry) {
+	isSuccessor := func(send store.Send) bool {
+		if send.DefinitionID != ex.def.Name || send.Event.Kind != record.StartKind || send.ExecutionID == ex.id {
+			return false
+		}
+		_, isGenerated := ids.Cut(send.ExecutionID)
+		return isGenerated && !record.IsSubjectID(send.ExecutionID, record.PrefixIn(&send.Event), ex.def.Name)
+	}
+	if !ex.isJobStart(job) || !slices.ContainsFunc(s.Commit.Sends, isSuccessor) {
+		return
+	}
+	// The worker may not have heard of the request yet. One that is stored after this read finds the job finished.
+	request, err := ex.inbox.FindLasting(ex.ctx, func(e *store.InboxEntry) bool { return lifecycle.InterruptsJob(e, job) })
+	s.Check(fault.Unreachable(err))
+	if request == nil {
+		return
+	}
+	for _, send := range s.Commit.Sends {
+		if isSuccessor(send) {
+			s.SendUrgent(send.DefinitionID, send.ExecutionID, record.CancelKind)
+		}
+	}
+}

@@ -12,8 +12,8 @@
 //
 // # What it reports
 //
-//   - Steps, waits or children under one name in the order of a map, or a child's input in that order. Range over
-//     slices.Sorted(maps.Keys(m)). In a package that uses flow.WithVersion, that also holds for names made from the key.
+//   - Steps, waits or children in the order of a map, or a child's input in that order. Range over
+//     slices.Sorted(maps.Keys(m)).
 //   - Clocks, such as time.Now. Use Run.Now.
 //   - Run.Now inside a step or compensation. Use time.Now there.
 //   - Random numbers, the environment and I/O, which includes a library's call that takes a context. Move
@@ -32,9 +32,8 @@
 // # What it misses
 //
 // It does not look into other modules or behind interfaces, so it misses a feature flag that is read there without
-// a context. It also misses a setting in a plain field, and a loop that picks a map's first key. It takes a name
-// that is made from a map's value for distinct, and allows logging. It misses a change of a handler's
-// state through a method, a helper or a pointer.
+// a context. It also misses a setting in a plain field, and a loop that picks a map's first key. It allows logging.
+// It misses a change of a handler's state through a method, a helper or a pointer.
 package main
 
 import (

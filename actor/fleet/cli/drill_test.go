@@ -94,16 +94,16 @@ func TestDrill(t *testing.T) {
 		s.start("order", "acme/", n/2)
 		s.cli(`send -definition order -prefix gift/ approval {"$value":"ann"}`, "Sent approval")
 		time.Sleep(time.Minute)
-		s.cli("status", alarm, counted+" events parked")
-		s.cli("parked -by error", "panic: no rate for CHF", `step "reserve"`)
-		s.cli("parked -prefix gift/", `gift/\d+ +approval +1m00s ago`)
-		s.cli("list -state parked -limit all", "acme/0 ", "gift/0 ")
-		s.cli("steps", `order +- +parked .*no rate for CHF`, `order +approval +parked`)
+		half := `(12|[\d,]+\+|2,500)`
+		s.cli("status", alarm, half+" events parked", half+" runs waiting for other code", `step "reserve"`)
+		s.cli("parked -by error", "panic: no rate for CHF")
+		s.cli("list -state parked -limit all", "acme/0 ", "!gift/0 ")
+		s.cli("steps", `order +- +parked .*no rate for CHF`)
 		s.browse("?", alarm, "no rate for CHF", `step "reserve"`)
 		s.browse("?view=events&prefix=acme/", `acme/\d+ start 1m0\ds ago`)
 		stop()
 		s.deploy(s.checkout())
-		s.cli("mend -definition order", "To be retried: "+all)
+		s.cli("mend -definition order", "To be retried: "+words.Thousands(n/2))
 	})
 
 	// Only people know how long a message may take, so this is no alarm.

@@ -76,11 +76,11 @@ func Question[In, Out any](f *fleet.Fleet, workflow, name string) *fleet.Method[
 // A call that is held while the run retries a step is listed as a delayed event. It does not delay messages, timers
 // or a cancellation. It wakes the run once for each failed attempt of the step.
 //
-// A call that arrives while a step is being retried normally waits for that step. Without [WithVersion], the call is
+// A call that arrives while a step is being retried normally waits for that step. In a lenient run (see [Check]), the call is
 // instead rejected as "too_late" if the step's next attempt is more than 3 seconds away and the workflow function
 // cannot reach an Answer for that question again.
 //
-// To predict whether a run without a version can reach an Answer again, the worker calls the workflow function with
+// To predict whether a lenient run can reach an Answer again, the worker calls the workflow function with
 // placeholder results and errors, without executing steps. The prediction misses an Answer that is reached only when
 // a step returns a particular value, unless an earlier iteration of a loop has already taken that path.
 func Answer[In, Out any](r *Run, question *fleet.Method[In, Out], timeout time.Duration, decide func(in In) (Out, error)) (In, error) {

@@ -343,7 +343,7 @@ func TestCallAfterItsAnswerDuringABackoff(t *testing.T) {
 	} {
 		t.Run(shape, func(t *testing.T) {
 			inMemory(t, func(t *testing.T, eng engine.Engine) {
-				f := open(t, eng)
+				f := open(t, eng, lenient)
 				bid := flow.Question[int, int](f, "w", "bid")
 				var upAt atomic.Int64
 				ship := func(context.Context, string) (*receipt, error) {

@@ -14,7 +14,7 @@ import (
 
 // deployConfirm runs a workflow that receives two notes. Its new version has a question between them.
 func deployConfirm(t *testing.T, eng engine.Engine, isNew bool) (f *fleet.Fleet, w *textFlow, stop func()) {
-	f = open(t, eng)
+	f = open(t, eng, lenient)
 	var confirm *fleet.Method[int, struct{}]
 	if isNew {
 		confirm = flow.Question[int, struct{}](f, "w", "confirm")

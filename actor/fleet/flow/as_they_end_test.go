@@ -262,11 +262,11 @@ func TestAsTheyEndParksARunWhoseWinnerIsGone(t *testing.T) {
 				return "", nil
 			}
 		}
-		_, w, stop := deploy(t, eng, code(0))
+		_, w, stop := deployLenient(t, eng, code(0))
 		startRun(t, w, "x", "")
 		time.Sleep(time.Minute)
 		stop()
-		deploy(t, eng, code(1))
+		deployLenient(t, eng, code(1))
 		sendNote(t, w, "x", "")
 		wantRunError(t, w, "x", fleet.ErrParked, `its winner "a" is not among the futures`)
 	})

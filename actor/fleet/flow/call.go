@@ -28,9 +28,9 @@ import (
 // withdrawn call is dropped if it is queued, in backoff or parked, and is awaited if its handler is running. If the
 // call started a run of another workflow, that run is cancelled, unless another sender also asked to start it. In
 // that case it is awaited. A withdrawn call returns [ErrCancelled], or its reply if it succeeds anyway. Other work at
-// the callee's id is not affected.
+// the callee's id is not affected. To send a notice that must arrive in any case, use [fleet.SendTo] in a step.
 //
-// If the workflow does not use [WithVersion], a failed or cancelled run lets some of its unanswered calls proceed. It
+// A lenient run (see [Check]) that fails or is cancelled lets some of its unanswered calls proceed. It
 // cancels only the following calls, because a compensation might have to undo them:
 //
 //   - A call that was made after the run registered a compensation with [Run.Undo].

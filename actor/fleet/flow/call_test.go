@@ -75,7 +75,7 @@ func TestCallReachesEveryKindOfMethod(t *testing.T) {
 
 func TestCallerHearsOfWhatOperatorsDo(t *testing.T) {
 	inMemory(t, func(t *testing.T, eng engine.Engine) {
-		f := open(t, eng)
+		f := open(t, eng, lenient)
 		waits := flow.Define(f, "waits", func(r *flow.Run, _ string) (string, error) { return flow.Expect(r, note).Await() })
 		w := flow.Define(f, "w", func(r *flow.Run, of string) (string, error) {
 			return flow.Call(r, "call", fleet.NewMethod[string, string](f, of, fleet.Start), r.ID()+"/callee", "").Await()

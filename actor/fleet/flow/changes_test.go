@@ -22,7 +22,7 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// script is a workflow in words:
+// script is a workflow in words, whose runs are lenient:
 //
 //	a      a step; a=fee has the name a and the effect fee
 //	w      a wait for a message
@@ -120,7 +120,7 @@ func (s *script) define(f *fleet.Fleet, words func() string) *textFlow {
 			}
 		}
 		return "", nil
-	})
+	}, lenient)
 }
 
 // standing returns done, failed, waits, or why the run is parked or left to other programs.
@@ -285,7 +285,7 @@ func TestLoopOverAMapWithTheKeysInTheNames(t *testing.T) {
 		if wantResult(t, w, "x", "paid"); len(s.calls()) != 15 || len(slices.Compact(slices.Sorted(slices.Values(s.calls())))) != 15 {
 			t.Error(s.calls())
 		}
-	})
+	}, lenient)
 }
 
 func TestInputOfAChildMayHoldTheTime(t *testing.T) {

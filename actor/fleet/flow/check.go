@@ -40,10 +40,11 @@ type Finding struct {
 // and a stored result, message or queued input that the code cannot decode. Beyond the point where a run is waiting,
 // Check assumes that steps return zero values, so it sees only one of the possible paths.
 //
-// # Runs without a version
+// # Lenient runs
 //
-// In a run without a version, steps are matched by name, and a replay may skip stored steps. This list shows how each
-// change affects such runs in flight. [Run.Exec] and [Run.Publish] follow the rules for steps, [Call] follows the
+// A run is lenient if release 0.12 or earlier has begun it without a version. Its steps are matched by name, and a
+// replay may skip stored steps. This list shows how each change affects such a run.
+// [Run.Exec] and [Run.Publish] follow the rules for steps, [Call] follows the
 // rules for children, and [Answer] follows the rules for [Receive].
 //
 //   - Editing a step's body or options: runs keep their stored results.

@@ -110,7 +110,7 @@ func TestCheckFindsAWaitThatHasMovedUp(t *testing.T) {
 						return "", nil
 					})
 				}
-				f := open(t, eng)
+				f := open(t, eng, lenient)
 				w := agent(f, "mail refund search", "refund")
 				stop := run(t, f)
 				startRun(t, w, "x", "")

@@ -20,7 +20,8 @@ import (
 // it. To remove a Finally, first empty its function, and delete the call once the runs that registered it have ended.
 //
 // Do not run a step with defer in place of Finally. A cancelled run skips such a step, with a warning. The step
-// also does not start when the function is unwound for a wait, or when a panic parks the run.
+// also does not start when the function is unwound for a wait. A deferred function that starts a step during a panic
+// parks the run, even if it has first recovered from the panic.
 func (r *Run) Finally(name string, do func(ctx context.Context, key string) error, opts ...fleet.Option) {
 	r.register(name, do, true, opts)
 }

@@ -143,7 +143,7 @@ func TestMisusedNowParksTheRunAndNamesTheFix(t *testing.T) {
 			f.Wait()
 			f.Waiting("x")
 			wantRunError(t, w, "x", fleet.ErrParked, fix)
-		})
+		}, lenient)
 	}
 }
 
@@ -203,7 +203,7 @@ func TestDeadlineFromBeforeTheRunTakesOnlyEarlyMessages(t *testing.T) {
 	})
 }
 
-func TestCheckFindsNowAheadOfARunWithoutAVersion(t *testing.T) {
+func TestCheckFindsNowAheadOfALenientRun(t *testing.T) {
 	fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {
 		startRun(t, defineWorded(f, new(service), "wait:note"), "x", "")
 		for _, isGuarded := range []bool{false, true} {
@@ -218,8 +218,8 @@ func TestCheckFindsNowAheadOfARunWithoutAVersion(t *testing.T) {
 			if isGuarded {
 				wantFinding(t, w, "")
 			} else {
-				wantFinding(t, w, "only a run with a version can call Run.Now")
+				wantFinding(t, w, "cannot call Run.Now")
 			}
 		}
-	})
+	}, lenient)
 }

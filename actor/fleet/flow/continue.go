@@ -54,7 +54,7 @@ func (m *machine) continueAsNew() error {
 	}
 	// The prefix of the keys is derived from Start, so the old prefix as Start gives the next round keys of its own.
 	h := runlog.Header{Start: strings.TrimSuffix(m.keyPrefix, "/"), Entries: len(next.entries), Wake: time.Now().UnixMicro()}
-	h.Version = m.currentVersion()
+	m.setVersion(&h)
 	h.Mail, h.Holding, h.Position = old.Mail, old.Holding, old.Position
 	// This machine has the old journal. Without a stamp it is not kept in memory.
 	m.header.Stamp = ""

@@ -109,7 +109,7 @@ func TestCheckTellsWhatNewCodeWouldDo(t *testing.T) {
 				return text, err
 			}
 		}
-		f, w, stop := deploy(t, eng, code(false))
+		f, w, stop := deployLenient(t, eng, code(false))
 		for _, edit := range []string{"added", "added and type", "ahead", "none", "panic", "renamed", "type"} {
 			startRun(t, w, edit, edit)
 		}

@@ -24,6 +24,13 @@ func deploy(t *testing.T, eng engine.Engine, code func(*flow.Run, string) (strin
 	return f, w, run(t, f)
 }
 
+// deployLenient is deploy for a process whose new runs are lenient.
+func deployLenient(t *testing.T, eng engine.Engine, code textCode) (f *fleet.Fleet, w *textFlow, stop func()) {
+	f = open(t, eng, lenient)
+	w = flow.Define(f, "w", code)
+	return f, w, run(t, f)
+}
+
 func TestFlowSurvivesARollingDeployment(t *testing.T) {
 	everywhere(t, func(t *testing.T, eng engine.Engine) {
 		var s service
@@ -42,12 +49,12 @@ func TestFlowSurvivesARollingDeployment(t *testing.T) {
 				return strings.Join(steps, " "), err
 			}
 		}
-		_, w, stopOld := deploy(t, eng, version("a", "removed", "b", "c"))
+		_, w, stopOld := deployLenient(t, eng, version("a", "removed", "b", "c"))
 		const runs = 10
 		for i := range runs {
 			startRun(t, w, fmt.Sprint(i), "")
 			if time.Sleep(900 * time.Millisecond); i == 6 {
-				deploy(t, eng, version("added", "c", "a", "b"))
+				deployLenient(t, eng, version("added", "c", "a", "b"))
 			}
 		}
 		stopOld()
@@ -79,10 +86,10 @@ func TestFlowMarkerSurvivesARollback(t *testing.T) {
 			}
 		}
 		old, marked := version(func(*flow.Run) bool { return false }), version(func(r *flow.Run) bool { return r.Changed("invoices") })
-		f := open(t, eng)
+		f := open(t, eng, lenient)
 		w := fleet.NewMethod[string, string](f, "w", fleet.Start)
 		phase := func(code func(*flow.Run, string) (string, error), ids ...string) {
-			_, _, stop := deploy(t, eng, code)
+			_, _, stop := deployLenient(t, eng, code)
 			for _, id := range ids {
 				sendNote(t, w, id, "")
 			}
@@ -111,12 +118,12 @@ func TestFlowIsCompensatedAfterAStepWasAdded(t *testing.T) {
 			r.Undo("a", s.undo)
 			return flow.Expect(r, note).Await()
 		}
-		f, w, stop := deploy(t, eng, old)
+		f, w, stop := deployLenient(t, eng, old)
 		startRun(t, w, "x", "")
 		until(t, "the start", func() bool { return journalOfRun(t, f, "x") != nil })
 		stop()
 		cancelRun(t, f, "x")
-		deploy(t, eng, func(r *flow.Run, in string) (string, error) {
+		deployLenient(t, eng, func(r *flow.Run, in string) (string, error) {
 			if _, err := flow.Do(r, "added", s.do); err != nil {
 				return "", err
 			}

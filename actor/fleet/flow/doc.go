@@ -11,7 +11,7 @@
 //		}
 //		_, err = flow.Receive(r, paid, 48*time.Hour)
 //		return hotel, err
-//	}, flow.WithVersion(1))
+//	})
 //	receipt, err := trips.Enqueue(ctx, trip, fleet.Under("acme/"), fleet.For("17")).Await(ctx)
 //
 // [Define] adds a workflow to a fleet. [fleet.Method.Enqueue] starts a run of it, and [Result] waits for the run's
@@ -28,13 +28,9 @@
 // Because of replay, code outside steps must be deterministic: it may depend only on its input and on what this
 // package returns. Put I/O and random numbers inside [Do]. Use [Run.Now] for the time, and [Run.Logger] for logging.
 //
-// A nondeterministic function may take a different path in a replay. If the workflow uses [WithVersion], the run
-// stops before that path has any effect.
-//
-// Without [WithVersion], a replay that takes a different path executes the steps on that path. If the program has not
-// changed, Quorate parks the run on any of three signs of nondeterminism: two children get each other's inputs; a
-// step whose name is used several times comes at a different position; or the function succeeds without reaching a
-// step that is in the journal. Deploy a fix and retry the run, or terminate it.
+// If a replay takes a different path than the journal, the run stops before that path has any effect, and waits for
+// code that matches. So every replay must reach the same steps in the same order: sort the keys of a map before you
+// loop over it.
 //
 // If a child's input differs in every replay, for example because it holds the result of time.Now, the difference is
 // only logged. However, Quorate then cannot detect that a replay spawns such children in a different order, because
@@ -83,14 +79,15 @@
 //
 // # Changing the code
 //
-// Define each workflow with [WithVersion]. When you change its function, raise the version, and keep the old code for
-// runs whose [Run.Version] is lower. If the deployed code does not match a run's journal, the run waits unharmed for
-// code that does. A waiting run does not execute newly deployed code until its next event arrives or you call
-// [fleet.Fleet.Resume].
+// When you change a workflow's function, raise its version with [WithVersion], and keep the old code for runs whose
+// [Run.Version] is lower. A workflow without that option has version 0. If the deployed code does not match a run's
+// journal, the run waits unharmed for code that does. A waiting run does not execute newly deployed code until its next
+// event arrives or you call [fleet.Fleet.Resume]. [Check] tests new code against the stored runs.
 //
-// [Check] tests new code against the stored runs. Its documentation lists what each kind of change does to runs
-// without a version. For such runs, a worker may also call the function with placeholder results, to find out which
-// steps it can reach. No step executes in these dry runs.
+// A run that release 0.12 or earlier has begun without a version is lenient until it ends, is restarted or continues
+// as new. Its replay may skip stored steps and execute new ones: [Check] lists what each kind of change does to it. A
+// worker may also call its function with placeholder results, to find out which steps it can reach. No step executes
+// in these dry runs.
 //
 // Test workflows and their deployments with [github.com/quorate/quorate/actor/fleet/fleettest]. It replays a run at
 // each step, and less often once the journal has over 100 entries.

@@ -97,11 +97,11 @@ func (m *machine) conclude() (finished bool, err error) {
 		}
 		return !r.queueUndo(func(o *operation) bool { return o.Final }) && !m.returned, nil
 	}
-	if !m.hasVersion() && !m.recoverUndos() {
+	if m.isLenient() && !m.recoverUndos() {
 		return false, nil
 	}
 	if !r.concluded {
-		if !m.hasVersion() {
+		if m.isLenient() {
 			m.warnOfMissedResults()
 		}
 		if err := m.closeWork(); err != nil {

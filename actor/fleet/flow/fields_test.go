@@ -56,8 +56,8 @@ func TestFieldsOfAValueFromOutside(t *testing.T) {
 		"added inside":           {`{"Data":` + event + `}`, readsFromOutside[nested], readsFromOutside[nestedNew], "done"},
 		"removed, beside absent": {event, readsFromOutside[withKind], readsFromOutside[withNote], "done"},
 		"all optional":           {event, readsFromOutside[optional], readsFromOutside[optional], "done"},
-		"renamed":                {event, readsFromOutside[id], readsFromOutside[ref], "parked"},
-		"renamed, beside absent": {event, readsFromOutside[withNote], readsFromOutside[struct{ Ref, Note string }], "parked"},
+		"renamed":                {event, readsFromOutside[id], readsFromOutside[ref], "left: the run waits for other code"},
+		"renamed, beside absent": {event, readsFromOutside[withNote], readsFromOutside[struct{ Ref, Note string }], "left: the run waits for other code"},
 	} {
 		for _, way := range []string{"input", "message", "child"} {
 			t.Run(name+"/"+way, func(t *testing.T) {
@@ -99,7 +99,7 @@ func TestStoredErrorWhoseTypeHasChangedParksTheRun(t *testing.T) {
 			_, _ = flow.Do(r, map[bool]string{true: "remind", false: "refund"}[errors.As(err, new(refusal))], s.do)
 			return flow.Expect(r, note).Await()
 		}
-		f, w, stop := deploy(t, eng, code)
+		f, w, stop := deployLenient(t, eng, code)
 		startRun(t, w, "x", "")
 		until(t, "the wait", func() bool { return journalOfRun(t, f, "x")["note"] != nil })
 		stop()

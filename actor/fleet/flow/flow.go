@@ -55,7 +55,7 @@ type workflow struct {
 // idempotency keys. You can also start a new run right after [fleet.Fleet.Cancel]. The new run and its messages then
 // wait until the cancelled run has ended.
 //
-// Pass [WithVersion], so that the code can change while runs are in flight. Define also takes the options of
+// To change the code while runs are in flight, pass [WithVersion]. Define also takes the options of
 // [fleet.Define], and panics in the same cases. If you pass Define an option of [Do], that option becomes the default
 // for all steps.
 func Define[In, Out any](f *fleet.Fleet, name string, run func(r *Run, in In) (Out, error), opts ...fleet.Option) *fleet.Method[In, Out] {

@@ -500,7 +500,7 @@ func TestFlowMistakesParkUntilTheyAreFixed(t *testing.T) {
 					r.Undo("a", s.undo)
 					_, _ = flow.First(r, "race", flow.Go(r, "a", s.do))
 					return flow.Expect(r, note).Await()
-				}, flow.WithJournalLimit(10, 0))
+				}, flow.WithJournalLimit(10, 0), lenient)
 				startRun(t, w, "x", "")
 				f.Wait()
 				broken.Store(true)

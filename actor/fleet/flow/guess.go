@@ -9,10 +9,10 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/format/runlog"
 )
 
-// The replay of a run without a version may skip entries of its journal. To tell a harmless skip from a harmful one, the
-// files guess_*.go call the function on invented values, and look where it goes. Any such guess is wrong for some
-// program, and programs rely on each of them as it is. So they are frozen: the cure for a wrong guess is a version.
-// A worker makes none of them for a run that has one.
+// A run that release 0.12 or earlier has begun without a version is lenient: its replay may skip entries of its journal.
+// To tell a harmless skip from a harmful one, the files guess_*.go call the function on invented values, and look where
+// it goes. Any such guess is wrong for some program, and stored runs rely on each of them as it is. So they are frozen.
+// A worker makes none of them for other runs.
 //
 //	guess_scout.go    which entries the code can still reach
 //	guess_roam.go     what the function is going to do

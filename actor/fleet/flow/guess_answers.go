@@ -9,7 +9,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/format/runlog"
 )
 
-// In a run without a version, a call that has missed its Answer does not sit out a long backoff only to hear that.
+// In a lenient run, a call that has missed its Answer does not sit out a long backoff only to hear that.
 
 // shortBackoff is for how long after it was sent a call waits for the attempts of steps in any case. Dry runs can miss
 // the way to an Answer, so they decide only where waiting would take long.

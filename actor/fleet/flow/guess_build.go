@@ -7,7 +7,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/format/runlog"
 )
 
-// This file notices that a run without a version has left out a step, or has mixed up its children: see build.go.
+// This file notices that a lenient run has left out a step, or has mixed up its children: see build.go.
 
 // hasEffect reports whether an entry stands for something that was done or taken. A step that an operator
 // has retried does not: the fix may be to go without it.

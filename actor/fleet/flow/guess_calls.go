@@ -6,7 +6,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/format/runlog"
 )
 
-// A closing run without a version withdraws only the calls that a compensation may be about. For the others, such as a
+// A closing lenient run withdraws only the calls that a compensation may be about. For the others, such as a
 // notice that the function never awaits, the run only stops waiting, and they take effect.
 
 // partCalls parts the unanswered calls into those that a compensation may be about, and the others.
@@ -34,7 +34,7 @@ func (m *machine) partCalls(calls []*runlog.Entry) (withdrawn, left []*runlog.En
 		}
 	}
 	if len(left) > 0 {
-		m.process.Log.Warn("flow: a call may take effect after its run's compensations; with flow.WithVersion it would be withdrawn",
+		m.process.Log.Warn("flow: a call may take effect after its run's compensations, since release 0.12 or earlier has begun the run",
 			"definition", m.name, "execution", m.id, "call", left[0].Name, "callee", left[0].Child, "calls", len(left))
 	}
 	return withdrawn, left

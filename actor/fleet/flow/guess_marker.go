@@ -12,7 +12,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/format/runlog"
 )
 
-// guessChanged is [Run.Changed] for a run without a version.
+// guessChanged is [Run.Changed] for a lenient run.
 func (r *Run) guessChanged(name string) bool {
 	o, isNew := r.declare(runlog.Change, name)
 	if r.m.seenMarkers.add(runlog.Name(runlog.Change, name, 1)) {

@@ -49,7 +49,7 @@ func TestLogGathersRunsThatLeaveTheirPath(t *testing.T) {
 						t.Errorf("%q occurs %d times; want %d in %q", text, got, times*c.lines, log.Lines(warning))
 					}
 				}
-			}, log.Option())
+			}, log.Option(), lenient)
 		})
 	}
 }
@@ -63,7 +63,7 @@ func TestLogNamesACallThatMayFollowACompensation(t *testing.T) {
 		if want := "execution=x call=reserve callee=seat"; !strings.Contains(log.String(), want) {
 			t.Errorf("the log lacks %q:\n%s", want, log.String())
 		}
-	}, fleet.WithLogger(slog.New(slog.NewTextHandler(&log, nil))))
+	}, fleet.WithLogger(slog.New(slog.NewTextHandler(&log, nil))), lenient)
 }
 
 func TestCheckFindsARunThatWouldEndEarly(t *testing.T) {
@@ -73,7 +73,7 @@ func TestCheckFindsARunThatWouldEndEarly(t *testing.T) {
 			f.Deploy()
 			wantFinding(t, defineWorded(f, new(service), after), `would end early, without the receive "note"`)
 		}
-	})
+	}, lenient)
 }
 
 func TestMarkerLetsNoLoopRunOnAnInventedNumber(t *testing.T) {
@@ -95,5 +95,5 @@ func TestMarkerLetsNoLoopRunOnAnInventedNumber(t *testing.T) {
 		startRun(t, w, "x", "")
 		f.Wait()
 		wantResult(t, w, "x", "[40 40 40]")
-	})
+	}, lenient)
 }

@@ -22,7 +22,7 @@ type logging struct {
 // while the function is replayed, and in [Check], so each line is written once. Inside a step it always writes. The
 // logger may be used from any goroutine.
 //
-// A run's latest log lines may be repeated after a crash or a retry. In a run without a version, a deployment that
+// A run's latest log lines may be repeated after a crash or a retry. In a lenient run (see [Check]), a deployment that
 // adds or removes steps may also repeat or drop lines.
 //
 // Logging needs no journal entry, so you can add or remove it without a new version. It also works in a cancelled

@@ -35,8 +35,8 @@ import (
 // names.
 //
 //	build.go                          telling a deployment from a function that is not deterministic
-//	version.go, strict.go             keeping a run with a version from code that does not fit it
-//	guess.go                          what a run without a version does about changed code
+//	version.go, strict.go             keeping a run from code that does not fit it
+//	guess.go                          what a lenient run does about changed code
 //	foresee.go                        what Check finds beyond a run's wait
 //	listen.go, runs/waiting_events.go taking messages and children's ends while steps execute
 //	withdraw.go, runs/withdraw.go     compensating only after calls, which are withdrawn or awaited
@@ -125,7 +125,7 @@ func (w *workflow) takeTurn(ctx context.Context, t turn.Turn, e turn.Event) erro
 
 func (w *workflow) load(t turn.Turn, e turn.Event) (*machine, error) {
 	if e.Header.Entries == 0 {
-		e.Header.Version = w.currentVersion()
+		w.setVersion(&e.Header)
 	}
 	if err := w.checkVersion(e.Header.Version); err != nil {
 		return nil, err

@@ -20,4 +20,5 @@ var (
 	count      = harness.Count
 	ofOneSlot  = harness.OfOneSlot
 	must       = harness.Must
+	lenient    = harness.Lenient
 )

@@ -8,13 +8,12 @@ import (
 // returns false in runs that passed this point before the marker was added, and true in all others. So unlike a new
 // version, a marker lets a fix reach runs in flight.
 //
-// In a run with a version ([WithVersion]), Changed always returns the same value for the same name. Once it has
-// returned true, the run can continue only on code that contains this call. Keep the call for as long as you
-// support that version.
+// In one run, Changed always returns the same value for the same name. Once it has returned true, the run can
+// continue only on code that contains this call. Keep the call for as long as you support that version.
 //
-// # Runs without a version
+// # Lenient runs
 //
-// In a run without a version, Changed also returns the same value in every replay. The exception is a rollout in
+// In a lenient run (see [Check]), Changed also returns the same value in every replay. The exception is a rollout in
 // which a process with the old code executes the old branch first.
 //
 // A run can execute both the old and the new branch if it sleeps in the old branch through two deployments: the one
@@ -61,7 +60,7 @@ func (r *Run) Changed(name string) bool {
 	return isTrue(o.Entry)
 }
 
-// hasPassed reports whether a run with a version had gone past a marker's place before the marker was there. That needs
+// hasPassed reports whether a strict run had gone past a marker's place before the marker was there. That needs
 // no entry: what the run has stored behind that place shows it to each replay.
 func (r *Run) hasPassed(marker string) bool {
 	isStored := r.m.log.named[runlog.Name(runlog.Change, marker, 1)] != nil

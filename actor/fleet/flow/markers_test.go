@@ -126,14 +126,14 @@ func TestAddedStepDecidesTheWayToAMarker(t *testing.T) {
 						return end(paid, err)
 					}
 				}
-				f, w, stop := deploy(t, eng, version(false))
+				f, w, stop := deployLenient(t, eng, version(false))
 				startRun(t, w, "x", "")
 				until(t, "the wait", func() bool { return journalOfRun(t, f, "x")["note"] != nil })
 				stop()
 				if !c.afterAnotherRun {
 					wantFinding(t, flow.Define(open(t, eng), "w", version(true)), "")
 				}
-				deploy(t, eng, version(true))
+				deployLenient(t, eng, version(true))
 				sendNote(t, w, "x", "")
 				if c.afterAnotherRun {
 					time.Sleep(5 * time.Second) // the run is left to another program meanwhile

@@ -198,7 +198,7 @@ func TestPanicStartsNoDeferredStep(t *testing.T) {
 		wantRunError(t, w, "parked", fleet.ErrParked, "a bug")
 		wantResult(t, w, "recovered", "")
 		s.want(t, "recovered")
-	})
+	}, lenient)
 }
 
 func TestLoopThatIgnoresCancellationIsEnded(t *testing.T) {

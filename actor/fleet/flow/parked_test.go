@@ -87,7 +87,7 @@ func TestFlowReachesUndosBehindAddedSteps(t *testing.T) {
 				}
 				wantRunError(t, w, "x", end, "")
 				s.want(t, want)
-			})
+			}, lenient)
 		})
 	}
 }
@@ -116,7 +116,7 @@ func TestFlowWithoutItsUndoRepeatsNoStep(t *testing.T) {
 		replayOnlyParked(t, f)
 		wantRunError(t, w, "x", flow.ErrCancelled, "")
 		s.want(t, "b a#undo")
-	})
+	}, lenient)
 }
 
 func TestFlowCancelsARunThatAChildsEndHasParked(t *testing.T) {
@@ -247,7 +247,7 @@ func TestFlowUndoBehindAnAddedStepSeesLaterResults(t *testing.T) {
 		f.Wait()
 		wantRunError(t, w, "x", errSoldOut, "")
 		s.want(t, "a a#undo=a")
-	})
+	}, lenient)
 }
 
 // The function returns before it has set the variable that an Undo above the added step reads.
@@ -263,7 +263,7 @@ func TestFlowReportsAnUndoThatMissesStoredResults(t *testing.T) {
 			var log service
 			ids := []string{"x", "y"}
 			for i, words := range []string{"~a a w", c.after} {
-				f := open(t, eng, log.logTo())
+				f := open(t, eng, lenient, log.logTo())
 				w := new(script).define(f, func() string { return words })
 				stop := run(t, f)
 				for _, id := range ids {

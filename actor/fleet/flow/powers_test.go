@@ -145,6 +145,8 @@ func TestRunIsParkedByWhatItCannotStore(t *testing.T) {
 					wrong(r)
 				} else if text == `exec "book"` || text == "CHECK constraint" {
 					r.Exec("book", "DELETE FROM ledger WHERE what='none'")
+				} else if text == `publish "tell"` {
+					r.Publish("tell", "mail", struct{}{})
 				}
 				return "done", err
 			}, fleet.WithMaxAttempts(2))

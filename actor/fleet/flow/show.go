@@ -69,7 +69,7 @@ func (m *machine) present() error {
 	if m.header.Failure != nil {
 		return nil
 	}
-	if !m.hasVersion() && m.run.isCatchingUp() {
+	if m.isLenient() && m.run.isCatchingUp() {
 		return nil
 	}
 	err := m.storeDisplay()

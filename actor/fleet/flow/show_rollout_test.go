@@ -42,11 +42,11 @@ func TestADeploymentDoesNotTakeTheStatusBack(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			inMemory(t, func(t *testing.T, eng engine.Engine) {
-				_, w, stop := deploy(t, eng, showsItsSteps("pay", "ship", "mail"))
+				_, w, stop := deployLenient(t, eng, showsItsSteps("pay", "ship", "mail"))
 				startRun(t, w, "x", "")
 				time.Sleep(70 * time.Second)
 				stop()
-				_, w, _ = deploy(t, eng, showsItsSteps(c.steps...))
+				_, w, _ = deployLenient(t, eng, showsItsSteps(c.steps...))
 				time.Sleep(30 * time.Second)
 				for _, status := range c.want {
 					want(t, "the status", shown(t, w, "x"), status)

@@ -9,7 +9,7 @@ import (
 	"github.com/quorate/quorate/internal/base/errortext"
 )
 
-// Somebody may change a workflow and forget to raise its version. So the replay of a run with a version is strict: the
+// Somebody may change a workflow and forget to raise its version. So the replay of a run is strict: the
 // function has to come to all stored entries before it adds one, waits or ends. The code that stored them does, since
 // it added each under the same rule, and gets the same results again. Any other code is stopped before it has had an
 // effect, and its turn stores nothing. So the run goes on as if nothing had happened once fitting code is back.
@@ -23,8 +23,8 @@ type strictPath struct {
 	lostInputs, givenInputs map[string]bool
 }
 
-// isStrict reports whether this call of the function follows that rule. Only [Check] sends a scout into a run with a version.
-func (r *Run) isStrict() bool { return r.m.hasVersion() && r.scout == nil }
+// isStrict reports whether this call of the function follows that rule. Only [Check] sends a scout into a run that is not lenient.
+func (r *Run) isStrict() bool { return !r.m.isLenient() && r.scout == nil }
 
 // requireAllMet stops a function that is about to add an entry, or to wait for one, too early.
 func (r *Run) requireAllMet(does string, kind runlog.Kind, name string) {
@@ -95,7 +95,7 @@ func (r *Run) requireOwnInput(kind runlog.Kind, name, digest string) {
 	}
 }
 
-const restoreCode = "restore the code of that version, and give the change a new one"
+const restoreCode = "restore the code of that version, and give the change a new one with flow.WithVersion"
 
 // errMisfit returns the error that leaves a run to other code, because of what this code does about an entry.
 func (m *machine) errMisfit(e *runlog.Entry, does string) error {

@@ -192,8 +192,8 @@ func TestFleettestFindsAFunctionWithAVersionThatIsNotDeterministic(t *testing.T)
 	})
 }
 
-// Each case makes a worker invent a result for a run without a version.
-func TestWorkerInventsNoValueForARunWithAVersion(t *testing.T) {
+// Each case makes a worker invent a result for a lenient run.
+func TestWorkerInventsValuesOnlyForALenientRun(t *testing.T) {
 	for _, id := range []string{"marker", "call", "question", "input", "panic"} {
 		for version := range 2 {
 			t.Run(fmt.Sprint(id, version), func(t *testing.T) {
@@ -238,7 +238,7 @@ func TestWorkerInventsNoValueForARunWithAVersion(t *testing.T) {
 					if got, want := invented.Load(), version == 0; got != want {
 						t.Errorf("the function has seen an invented outcome: %t; want %t", got, want)
 					}
-				})
+				}, lenient)
 			})
 		}
 	}

@@ -66,7 +66,7 @@ func (m *machine) verify() error {
 
 // haveSameSteps reports whether a call of the function and its replay come to the same entries.
 func (m *machine) haveSameSteps(first, replay *Run) bool {
-	if m.hasVersion() { // the replay has come to all that the first call has
+	if !m.isLenient() { // the replay has come to all that the first call has
 		return len(first.declared) == len(replay.declared)
 	}
 	return m.reaches(slices.Concat(first.trail, replay.trail))

@@ -15,10 +15,10 @@ import (
 // WithVersion lets a workflow's code change while runs are in flight. The argument current is the version for new
 // runs. The argument others lists any additional versions whose runs this code can execute. The code is said to
 // "serve" all of these versions. A run gets the current version when a worker starts it, and when it is restarted or
-// continues as new. Use [Run.Version] to branch on a run's version. Runs that started without this option have
+// continues as new. Use [Run.Version] to branch on a run's version. Without this option, a workflow has
 // version 0. [Define] panics if a version is negative or repeated.
 //
-//	flow.WithVersion(1, 0) // the first version of a workflow that already has runs
+//	flow.WithVersion(1, 0) // the first change of a workflow that has runs
 //	flow.WithVersion(2, 1) // new runs get version 2, and runs of version 1 continue
 //	flow.WithVersion(1, 2) // version 2 is deployed, but not switched on yet
 //
@@ -29,20 +29,6 @@ import (
 // does the same if its code does not match the journal: that is, if the function would start a step, wait, return or
 // panic before reaching all stored steps. The run then waits unharmed for matching code, even if you cancel the run.
 // [fleet.Fleet.Status] reports such runs, and [fleet.Fleet.Terminate] ends them.
-//
-// With WithVersion, every replay must reach the same steps in the same order. Sort the keys of a map before you loop
-// over it, and run quoratevet before you deploy a first version.
-//
-// A run with a version above 0 also differs from a run of version 0 in these ways:
-//
-//   - It can use [Run.Now].
-//   - Workers never make dry runs of its workflow function, in which steps return placeholder results.
-//   - If the run fails or is cancelled, it cancels every [Call] that has no reply yet. To send a notice that must
-//     arrive in any case, use [fleet.SendTo] in a step.
-//   - A call of a [Question] that arrives while the run is waiting for a step is held until that step ends, however
-//     long its retries take.
-//   - The run is parked if a deferred function starts a step during a panic, even if that function has first
-//     recovered from the panic.
 func WithVersion(current int, others ...int) fleet.Option {
 	versions := append([]int{current}, others...)
 	return turn.Option[fleet.Option](func(s *turn.Settings) { s.Versions = versions })
@@ -52,9 +38,14 @@ func WithVersion(current int, others ...int) fleet.Option {
 // it is restarted or continues as new.
 func (r *Run) Version() int { return r.m.header.Version }
 
-func (w *workflow) currentVersion() int { return w.Versions[0] }
+// setVersion gives the header of a new journal the current version.
+func (w *workflow) setVersion(h *runlog.Header) {
+	h.Version = w.Versions[0]
+	h.IsLenient = w.Lenient && h.Version == 0
+}
 
-func (m *machine) hasVersion() bool { return m.header.Version != 0 }
+// isLenient reports whether the run follows the rules in guess.go, and not those in strict.go.
+func (m *machine) isLenient() bool { return m.header.IsLenient }
 
 // checkVersion returns an error unless the code serves a run's version.
 func (w *workflow) checkVersion(version int) error {

@@ -71,7 +71,7 @@ func (m *machine) hasCallsToDecide() bool {
 	if !m.isBusy() {
 		return true
 	}
-	return !m.hasVersion() && m.waitsInVain(m.waiting[0])
+	return m.isLenient() && m.waitsInVain(m.waiting[0])
 }
 
 // mayHaveCall reports whether a call that came before the timeout of an answer may still have to be decided.

@@ -24,7 +24,7 @@ func (m *machine) withdrawCalls() error {
 	}
 	withdrawn := m.unansweredCalls()
 	var left []*runlog.Entry
-	if !m.hasVersion() {
+	if m.isLenient() {
 		withdrawn, left = m.partCalls(withdrawn)
 	}
 	m.header.AwaitsCalls = len(withdrawn) > 0

@@ -333,7 +333,7 @@ func TestDelayedCancellationIsADeadline(t *testing.T) {
 }
 
 // A call in backoff takes effect unless a compensation may be about it.
-func TestWhichCallsAreWithdrawn(t *testing.T) {
+func TestWhichCallsALenientRunWithdraws(t *testing.T) {
 	testkit.LongOnly(t)
 	// The words of a program: "call" sends a call and "await" waits for the oldest, "cancel" cancels the latest, "all" and
 	// "each" wait for all, "race" for the latest or the end, and "end" is where the run fails or is cancelled.
@@ -372,7 +372,7 @@ func TestWhichCallsAreWithdrawn(t *testing.T) {
 			t.Run(c.words+" "+how, func(t *testing.T) {
 				inMemory(t, func(t *testing.T, eng engine.Engine) {
 					var b till
-					f := open(t, eng)
+					f := open(t, eng, lenient)
 					code := b.program(fleet.Job(f, "job", b.charge), c.words, how)
 					if role, _, _ := strings.Cut(c.words, " "); role == "child" || role == "called" {
 						inner := flow.Define(f, "inner", code)

@@ -20,7 +20,7 @@ func TestReports(t *testing.T) {
 		t.Fatal(err)
 	}
 	const cases = "./client/quoratevet/analyzer/testdata/"
-	for _, result := range analysistest.Run(t, root, New(), cases+"wrong", cases+"right", cases+"versions") {
+	for _, result := range analysistest.Run(t, root, New(), cases+"wrong", cases+"right") {
 		if result.Action.Package.IllTyped {
 			t.Errorf("%s does not compile: %v", result.Action.Package, result.Action.Package.Errors)
 		}

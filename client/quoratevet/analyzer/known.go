@@ -13,7 +13,7 @@ type kind struct{ Does, Cure string }
 const intoStep = "do that inside flow.Do, and use the step's result"
 
 var (
-	clock       = kind{"reads the clock", "do that inside flow.Do, or use r.Now() in a workflow with a version"}
+	clock       = kind{"reads the clock", "do that inside flow.Do, or use r.Now()"}
 	timer       = kind{"waits for the clock", "use flow.Sleep or flow.After"}
 	random      = kind{"is random", intoStep}
 	environment = kind{"reads the environment", intoStep}

@@ -10,7 +10,7 @@ import (
 type naming struct {
 	at   cursor       // the call that leads to it
 	name string       // as the source has it
-	from []*types.Var // all that the name is made of
+	from []*types.Var // the variables in the name
 }
 
 func (c *checker) namesOf(fn cursor) []naming {
@@ -58,20 +58,17 @@ func (c *checker) namesOfCall(at cursor, call *ast.CallExpr) (all []naming) {
 		if i >= len(args) || slices.Contains([]string{"Changed", "NextKey", "Show", "Label", "ContinueAsNew"}, callee.object.Name()) {
 			return nil
 		}
-		return []naming{{at, types.ExprString(args[i]), c.origins(args[i])}}
+		return []naming{{at, types.ExprString(args[i]), c.mentioned(args[i])}}
 	case callee.source.Valid():
 		s.Steps = c.stepsOf(callee.source)
 	case !isKnown:
-		return []naming{{at, "in " + types.ExprString(call.Fun), c.origins(call)}}
+		return []naming{{at, "in " + types.ExprString(call.Fun), c.mentioned(call)}}
 	}
-	for i, step := range s.Steps {
+	for _, step := range s.Steps {
 		n := naming{at: at, name: step.Name}
-		if callee.object == nil { // a literal may make the name from what it has captured
-			n.from = slices.Clone(c.namesOf(callee.source)[i].from)
-		}
 		for _, p := range step.Parameters {
 			if p < len(args) && args[p] != nil {
-				n.from = append(n.from, c.origins(args[p])...)
+				n.from = append(n.from, c.mentioned(args[p])...)
 				isDeclared := callee.object != nil && p > 0 && p <= callee.object.Signature().Params().Len()
 				if isDeclared && callee.object.Signature().Params().At(p-1).Name() == step.Name {
 					n.name = types.ExprString(args[p]) // a wrapper passes it on
@@ -79,37 +76,6 @@ func (c *checker) namesOfCall(at cursor, call *ast.CallExpr) (all []naming) {
 			}
 		}
 		all = append(all, n)
-	}
-	return all
-}
-
-// origins returns the variables in an expression, and those from which these got their values.
-func (c *checker) origins(e ast.Expr) (all []*types.Var) {
-	var add func(n ast.Node) bool
-	add = func(n ast.Node) bool {
-		switch n := n.(type) {
-		case *ast.IndexExpr: // keys[i] is a key, whatever its place
-			if at, ok := c.root.FindByPos(n.Pos(), n.End()); ok && c.isUnsorted(n.X, at) {
-				ast.Inspect(n.X, add)
-				return false
-			}
-		case *ast.Ident:
-			if v := c.variable(n); v != nil && !slices.Contains(all, v) {
-				all = append(all, v)
-			}
-		}
-		return true
-	}
-	ast.Inspect(e, add)
-	for i := 0; i < len(all); i++ {
-		for _, a := range c.assignments[all[i]] {
-			r, isRange := a.at.Node().(*ast.RangeStmt)
-			isKey := isRange && a.target == r.Key
-			isIndex := isKey && !is[*types.Map](c.underlying(r.X)) && !is[*types.Signature](c.underlying(r.X))
-			if a.value != nil && !isIndex && !all[i].IsField() {
-				ast.Inspect(a.value, add)
-			}
-		}
 	}
 	return all
 }

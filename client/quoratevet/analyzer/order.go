@@ -9,7 +9,7 @@ import (
 	"golang.org/x/tools/go/ast/edge"
 )
 
-// This file finds loops in the order of a map, and steps in them whose names do not follow the key.
+// This file finds loops in the order of a map, and the steps in them.
 
 // loop is a loop in the order of a map.
 type loop struct {
@@ -24,42 +24,14 @@ func (c *checker) checkLoop(at cursor) {
 		return // the rounds of a loop that only counts are all alike
 	}
 	for _, n := range c.namesIn(l.body) {
-		counts := func(v *types.Var) bool { return v == l.index || c.carriesOver(l, v) }
-		switch {
-		case c.isForOneItem(l, n.at):
-		case c.usesVersions():
-			c.report(n.at.Node(), "the step %s comes in the order of a map, and a run with a version stops if a replay has another order: "+
+		if !c.isForOneItem(l, n.at) {
+			c.report(n.at.Node(), "the step %s comes in the order of a map, and a run stops if a replay has another order: "+
 				"range over slices.Sorted(maps.Keys(m))", n.name)
-		case !slices.ContainsFunc(n.from, l.isItem), slices.ContainsFunc(n.from, counts):
-			c.report(n.at.Node(), "the step %s is numbered in the order of a map, so a replay takes one key's step for another's: "+
-				"range over slices.Sorted(maps.Keys(m)), or make the name from the key", n.name)
 		}
 	}
-}
-
-// usesVersions reports whether the package gives a workflow a version.
-func (c *checker) usesVersions() bool {
-	for _, object := range c.info.Uses {
-		if f, ok := object.(*types.Func); ok && f.FullName() == flowPath+".WithVersion" {
-			return true
-		}
-	}
-	return false
 }
 
 func (l loop) isItem(v *types.Var) bool { return slices.Contains(l.items, v) }
-
-// carriesOver reports whether one round of a loop changes a variable for the next, as it does a counter.
-func (c *checker) carriesOver(l loop, v *types.Var) bool {
-	return !l.isItem(v) && !declares(l.body.Node(), v) && slices.ContainsFunc(c.assignments[v], func(a assignment) bool {
-		s, _ := a.at.Node().(*ast.AssignStmt)
-		if !l.body.Contains(a.at) || c.variable(a.target) != v {
-			return false
-		}
-		isCompound := s != nil && s.Tok != token.ASSIGN
-		return a.value == nil || isCompound || slices.Contains(c.mentioned(a.value), v)
-	})
-}
 
 // isForOneItem reports whether a node is under "if key == x" or "case x".
 func (c *checker) isForOneItem(l loop, at cursor) bool {

@@ -16,7 +16,7 @@ type RunsOfVersion struct {
 	Example string
 }
 
-// Versions counts the runs among some executions, of which there is at least one.
+// Versions counts the runs among some executions, of which there is at least one. Version 0 may come twice.
 func (t Executions) Versions(ctx context.Context, ids []string) ([]RunsOfVersion, error) {
 	d := t.Store.Traits().Dialect
 	version := facts.SQLNumber(d, "e.data", "history", string(record.RunVersion))
@@ -25,7 +25,7 @@ func (t Executions) Versions(ctx context.Context, ids []string) ([]RunsOfVersion
 		` GROUP BY 1`
 	rows, err := query.Rows(ctx, t.Store, "versions of runs", sql, query.Args(engine.Text, ids...)...)
 	return each(rows, func(row query.Row) RunsOfVersion {
-		return RunsOfVersion{Version: int(row.Int(0)), Runs: int(row.Int(1)), Example: row.Text(2)}
+		return RunsOfVersion{Version: record.VersionOfRun(row.Int(0)), Runs: int(row.Int(1)), Example: row.Text(2)}
 	}), err
 }
 

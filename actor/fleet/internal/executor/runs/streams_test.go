@@ -7,6 +7,7 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/flow"
+	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
 	"github.com/quorate/quorate/internal/testing/testkit"
 )
 
@@ -99,7 +100,7 @@ func TestStepThatDeploymentRemovesIsVoid(t *testing.T) {
 						return "Hello", fleet.Emit(ctx, "Hello")
 					}, fleet.WithRetryPause(10*sec))
 				}
-				m := flow.Define(w.f, "w", func(r *flow.Run, _ string) (string, error) { return model(r, true) })
+				m := flow.Define(w.f, "w", func(r *flow.Run, _ string) (string, error) { return model(r, true) }, harness.Lenient)
 				next := w.open()
 				flow.Define(next, "w", func(r *flow.Run, _ string) (string, error) {
 					if marker && !r.Changed("say") {

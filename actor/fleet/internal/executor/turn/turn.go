@@ -242,6 +242,8 @@ type Settings struct {
 	MaxSteps, MaxBytes int
 	// Versions lists the versions that the code serves, or is nil. New runs get the first.
 	Versions []int
+	// Lenient is true if new runs of version 0 are lenient: see [runlog.Header.IsLenient]. Only tests set it.
+	Lenient bool
 	// Verify is true if the function is replayed at each step, as a check.
 	Verify bool
 	// SharedCommit is true for a single step that has flow.WithSharedCommit.

@@ -1,6 +1,7 @@
 package record
 
 import (
+	"cmp"
 	"encoding/json"
 	"slices"
 
@@ -21,7 +22,7 @@ const (
 	ChildRows       Number = "child_rows"         // how many children are in rows of their own
 	CancelledUpTo   Number = "children_cancelled" // the position of the last child that was asked to end
 	ParkedFrom      Number = inboxrow.ParkedFrom  // the first event that was parked after it had finished, though sent by the time it began
-	RunVersion      Number = "run_version"        // that of flow.WithVersion; 0 is left out
+	RunVersion      Number = "run_version"        // see [SetRunVersion]
 	StateVersion    Number = "state_version"      // how many migrations the state has had
 
 	HaltedByKey      = inboxrow.HaltedBy    // the id of the parked event; for SQL
@@ -124,13 +125,25 @@ func RunHeader[H any](x *store.Execution) (h H, err error) {
 // SetRunHeader makes an execution a run.
 func SetRunHeader[H any](x *store.Execution, h H) error { return x.History.Set(runHeader, h) }
 
-// SetRunVersion sets [RunVersion].
-func SetRunVersion(x *store.Execution, version int) {
-	if version == 0 {
-		x.History.Delete(string(RunVersion))
+// strictZero is how version 0 is stored, unless the run is lenient. Release 0.12 would replay a run of version 0
+// leniently, but it leaves one with this number to others.
+const strictZero = -1
+
+// SetRunVersion stores the version of flow.WithVersion. A lenient run has no [RunVersion].
+func SetRunVersion(x *store.Execution, version int, isLenient bool) {
+	if isLenient {
+		RunVersion.Delete(x)
 	} else {
-		RunVersion.Set(x, int64(version))
+		RunVersion.Set(x, int64(cmp.Or(version, strictZero)))
 	}
+}
+
+// VersionOfRun returns the version that a stored [RunVersion] stands for.
+func VersionOfRun(stored int64) int {
+	if stored == strictZero {
+		return 0
+	}
+	return int(stored)
 }
 
 // RunBuffer returns the entries of a journal that are kept in its execution.

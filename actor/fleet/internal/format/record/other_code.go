@@ -9,7 +9,7 @@ import (
 
 // These errors leave the event of a run to other processes. Their texts are a stored format, like those in reason.go.
 var (
-	// ErrOtherCode is for a run without a version. It rests on a guess, which the same process may revise.
+	// ErrOtherCode is for a lenient run. It rests on a guess, which the same process may revise.
 	ErrOtherCode = errors.New("waits for a program whose code matches the journal")
 	// ErrOtherVersion tells that a process does not serve the run's version, or that its code for that version does not
 	// fit the journal. That holds for as long as the process lives.

@@ -17,7 +17,7 @@ func Write(s *store.Store, c *store.Commit, h Header, changed []*Entry, needs *s
 		return err
 	}
 	if len(changed) > 0 && changed[0].Kind == Input { // only a new journal can have another version
-		record.SetRunVersion(c.Execution, h.Version)
+		record.SetRunVersion(c.Execution, h.Version, h.IsLenient)
 	}
 	record.SetPosition(c.Execution, h.Position)
 	rows, err := addToBuffer(c.Execution, changed, bufferLimit(s))

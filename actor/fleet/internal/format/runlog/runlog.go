@@ -83,6 +83,8 @@ type Header struct {
 	LoggedAll  bool `json:"logged_all,omitempty"`
 	// Version is that of flow.WithVersion, or 0. It is stored beside the header.
 	Version int `json:"-"`
+	// IsLenient tells that a release up to 0.12 has begun the journal without a version, so that a replay may skip entries.
+	IsLenient bool `json:"-"`
 	// Position is written beside the header, and not read back.
 	Position record.Position `json:"-"`
 }
@@ -129,7 +131,7 @@ func HeaderOf(x *store.Execution) (h Header, found bool, err error) {
 	if err != nil {
 		return h, true, &store.InvalidDataError{ID: x.ID, Reason: "the version of the run: " + err.Error()}
 	}
-	h.Version = int(version)
+	h.Version, h.IsLenient = record.VersionOfRun(version), version == 0
 	return h, true, nil
 }
 

@@ -73,7 +73,7 @@ type disturbance struct {
 	outdated bool
 	// flips replaces a process by one of the other version, and lets its own come back a little later.
 	flips bool
-	// defineVersions, unless it is nil, defines the workflow with flow.WithVersion: see versions_test.go.
+	// defineVersions, unless it is nil, defines the workflow with other options or code: see versions_test.go.
 	defineVersions func(*process)
 	// logsTo, unless it is nil, gets what the fleets log.
 	logsTo slog.Handler

@@ -11,8 +11,10 @@ import (
 	"sync/atomic"
 	"testing"
 
+	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/flow"
 	"github.com/quorate/quorate/actor/fleet/internal/testing/bubble"
+	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
 	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store/engine"
 	"github.com/quorate/quorate/store/postgres"
@@ -97,10 +99,13 @@ func generateWithRace(seed uint64) *generator {
 	return g
 }
 
-// only defines a workflow with one version.
-func only(v version, workflow []operation) func(*process) {
-	return func(p *process) { flow.Define(p.fleet, "workflow", p.codeOf(v, workflow), flow.WithVersion(1)) }
+// only defines a workflow with one code.
+func only(v version, workflow []operation, opts ...fleet.Option) func(*process) {
+	return func(p *process) { flow.Define(p.fleet, "workflow", p.codeOf(v, workflow), opts...) }
 }
+
+// defineLenient defines a workflow whose runs are like those that release 0.12 has begun without a version.
+func defineLenient(p *process) { only(p.version, p.workflow, harness.Lenient)(p) }
 
 // judgeUnchanged compares the disturbed runs of a program with a version to its undisturbed run without one.
 func judgeUnchanged(db engine.Engine, seed uint64, tell func(result)) error {
@@ -108,7 +113,7 @@ func judgeUnchanged(db engine.Engine, seed uint64, tell func(result)) error {
 	disturb := func(c course) []disturbance {
 		all := disturbances(seed, c)
 		for i := range all {
-			all[i].defineVersions = only(current, p.workflow)
+			all[i].defineVersions = only(current, p.workflow, flow.WithVersion(1))
 		}
 		return all
 	}
@@ -144,26 +149,26 @@ func (g *generator) edit(workflow []operation) []operation {
 	return edited
 }
 
-// judgeRaised deploys many edits as version 2. The run has to do what its version does alone.
+// judgeRaised deploys many edits as version 1. The run has to do what its version does alone.
 func judgeRaised(db engine.Engine, seed uint64, tell func(result)) error {
 	g := generateWithRace(seed)
 	edited := g.edit(g.edit(g.edit(g.workflow)))
 	var lastVersion atomic.Int64
 	define := func(p *process) {
-		served := flow.WithVersion(1)
+		var served fleet.Option
 		if p.version == current {
-			served = flow.WithVersion(2, 1)
+			served = flow.WithVersion(1, 0)
 		}
 		flow.Define(p.fleet, "workflow", func(r *flow.Run, in progress) (progress, error) {
 			lastVersion.Store(int64(r.Version()))
-			if p.version == previous || r.Version() < 2 {
+			if p.version == previous || r.Version() == 0 {
 				return p.codeOf(previous, g.workflow)(r, in)
 			}
 			return p.codeOf(current, edited)(r, in)
 		}, served)
 	}
 	return g.judgeRollouts(db, edited, tell, func(asOld, asNew bool) bool {
-		if lastVersion.Load() == 1 {
+		if lastVersion.Load() == 0 {
 			return asOld
 		}
 		return asNew
@@ -174,7 +179,7 @@ func judgeRaised(db engine.Engine, seed uint64, tell func(result)) error {
 	})
 }
 
-// judgeForgotten deploys one edit under the same version. The run may take either way at that place. An effect on the
+// judgeForgotten deploys one edit without a version. The run may take either way at that place. An effect on the
 // other way would give it a result that neither code has alone.
 func judgeForgotten(db engine.Engine, seed uint64, tell func(result)) error {
 	g := generateWithRace(seed)

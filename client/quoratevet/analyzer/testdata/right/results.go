@@ -2,6 +2,7 @@ package right
 
 import (
 	"context"
+	"maps"
 	"slices"
 
 	"github.com/quorate/quorate/actor/fleet/flow"
@@ -28,7 +29,7 @@ func readByAClient(r *flow.Run, d directory, given profile) string {
 
 func sortedResults(r *flow.Run, shops map[string]bool) {
 	var asked []*flow.Future[string]
-	for shop := range shops {
+	for _, shop := range slices.Sorted(maps.Keys(shops)) {
 		asked = append(asked, flow.Go(r, "ask "+shop, func(context.Context, string) (string, error) { return shop, nil }))
 	}
 	offers, _ := flow.All(asked...)
@@ -38,10 +39,10 @@ func sortedResults(r *flow.Run, shops map[string]bool) {
 	}
 }
 
-// The order of the ends is stored, so steps of one name may follow it, even if the futures came from a map.
+// The order of the ends is stored, so steps of one name may follow it.
 func resultsAsTheyEnd(r *flow.Run, shops map[string]bool) (done int) {
 	var asked []*flow.Future[string]
-	for shop := range shops {
+	for _, shop := range slices.Sorted(maps.Keys(shops)) {
 		asked = append(asked, flow.Go(r, "ask "+shop, func(context.Context, string) (string, error) { return shop, nil }))
 	}
 	r.Show(&done)

@@ -92,33 +92,13 @@ func sortAndPay(r *flow.Run, all []string) {
 	}
 }
 
-func payByName(r *flow.Run, who string) { flow.Do(r, "pay/"+strings.ToLower(who), pay(who)) }
-
 type payee struct {
 	id    string
 	parts []string
 }
 
-func namesFromTheKey(r *flow.Run, m map[string]payee, unknown func(*flow.Run, string)) {
-	var name string
-	var futures []*flow.Future[int]
-	closure := func(who string) { flow.Do(r, "closure "+who, pay(who)) }
+func stepsForOneKey(r *flow.Run, m map[string]payee) {
 	for who, p := range m {
-		futures = append(futures, flow.Go(r, "pay "+who, pay(who)))
-		name = fmt.Sprintf("tell %s", who)
-		flow.Do(r, name, pay(who))
-		flow.Do(r, p.id, pay(who))
-		flow.Receive(r, flow.Message[int]("paid "+who), 0)
-		for i, part := range p.parts {
-			flow.Do(r, fmt.Sprint(who, i), pay(part))
-		}
-		payByName(r, who)
-		closure(who)
-		captures := func() { flow.Do(r, "captured "+who, pay(who)) }
-		captures()
-		helpers.PayByName(r, who)
-		helpers.Step(r, who, func() error { return nil })
-		unknown(r, who)
 		switch who {
 		case "ann":
 			flow.Do(r, "ann's bonus", pay(who))
@@ -126,14 +106,6 @@ func namesFromTheKey(r *flow.Run, m map[string]payee, unknown func(*flow.Run, st
 		if who == "bob" && p.id != "" {
 			flow.Do(r, "bob's bonus", pay(who))
 		}
-	}
-	flow.All(futures...)
-	keys := helpers.Keys(m)
-	for i := range keys {
-		flow.Do(r, "pay "+keys[i], pay(keys[i]))
-	}
-	for _, who := range keys {
-		flow.Do(r, "pay "+who, pay(who))
 	}
 }
 

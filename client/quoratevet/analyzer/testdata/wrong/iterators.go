@@ -32,29 +32,29 @@ func (t team) delegated(yield func(string) bool) { maps.Keys(t)(yield) }
 
 func iterators(r *flow.Run, t team, set helpers.Set) {
 	for who := range t.members() {
-		flow.Do(r, "pay", pay(who)) // want `is numbered`
+		flow.Do(r, "pay", pay(who)) // want `comes in`
 	}
 	for who := range t.each {
-		flow.Do(r, "pay", pay(who)) // want `is numbered`
+		flow.Do(r, "pay", pay(who)) // want `comes in`
 	}
 	for who := range t.delegated {
-		flow.Do(r, "pay", pay(who)) // want `is numbered`
+		flow.Do(r, "pay", pay(who)) // want `comes in`
 	}
 	keys := maps.Keys(t)
 	for who := range keys {
-		flow.Do(r, "pay", pay(who)) // want `is numbered`
+		flow.Do(r, "pay", pay(who)) // want `comes in`
 	}
 	for who := range iter.Seq[string](t.each) {
-		flow.Do(r, "pay", pay(who)) // want `is numbered`
+		flow.Do(r, "pay", pay(who)) // want `comes in`
 	}
 	for who := range set.All() {
-		flow.Do(r, "pay", pay(who)) // want `is numbered`
+		flow.Do(r, "pay", pay(who)) // want `comes in`
 	}
 	for who := range set.Each {
-		flow.Do(r, "pay", pay(who)) // want `is numbered`
+		flow.Do(r, "pay", pay(who)) // want `comes in`
 	}
 	for who := range helpers.NonEmpty(keys) {
-		flow.Do(r, "pay", pay(who)) // want `is numbered`
+		flow.Do(r, "pay", pay(who)) // want `comes in`
 	}
 	for who := range set.InOrder() {
 		flow.Do(r, "pay", pay(who))
@@ -63,6 +63,6 @@ func iterators(r *flow.Run, t team, set helpers.Set) {
 		flow.Do(r, "pay", pay(who))
 	}
 	for who := range t.members() {
-		flow.Do(r, "pay "+who, pay(who))
+		flow.Do(r, "pay "+who, pay(who)) // want `comes in`
 	}
 }

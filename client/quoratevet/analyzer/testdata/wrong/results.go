@@ -27,11 +27,11 @@ func filledByAClient(r *flow.Run, d directory) string {
 func resultsInTheOrderOfAMap(r *flow.Run, shops map[string]bool) {
 	var asked []*flow.Future[string]
 	for shop := range shops {
-		asked = append(asked, flow.Go(r, "ask "+shop, func(context.Context, string) (string, error) { return shop, nil }))
+		asked = append(asked, flow.Go(r, "ask "+shop, func(context.Context, string) (string, error) { return shop, nil })) // want `comes in`
 	}
 	offers, _ := flow.All(asked...)
 	for _, offer := range offers {
-		_, _ = flow.Do(r, "buy", func(context.Context, string) (string, error) { return offer, nil }) // want `the step "buy" is numbered`
+		_, _ = flow.Do(r, "buy", func(context.Context, string) (string, error) { return offer, nil }) // want `the step "buy" comes in`
 	}
 }
 
@@ -41,6 +41,6 @@ func named(r *flow.Run, name, text string) {
 
 func throughAWrapper(r *flow.Run, shops map[string]bool) {
 	for shop := range shops {
-		named(r, "visit", shop) // want `the step "visit" is numbered`
+		named(r, "visit", shop) // want `the step "visit" comes in`
 	}
 }

@@ -13,8 +13,7 @@ func requests(r *flow.Run, m *fleet.Method[[]string, int], stock map[string]int)
 	for item := range stock {
 		r.Label("item", item)
 		r.Show(item)
-		r.Exec("take "+item, "DELETE FROM stock WHERE item=?", item)
-		r.Exec("take", "DELETE FROM stock WHERE item=?", item) // want `the step "take" is numbered in the order of a map`
+		r.Exec("take", "DELETE FROM stock WHERE item=?", item) // want `the step "take" comes in the order of a map`
 		r.Publish("tell", "mail", item)                        // want `the step "tell"`
 		flow.Call(r, "reserve", m, item, nil)                  // want `the step "reserve"`
 		flow.SpawnAs(r, "ship", m, item, nil)                  // want `the step "ship"`

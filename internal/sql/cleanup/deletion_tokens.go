@@ -22,10 +22,18 @@ type tokenSweep struct {
 	sweptUpTo *atomic.Int64
 }
 
+// useInboxSequence takes a number from the inbox's sequence if none has been taken yet. Release 0.12 would otherwise take
+// a token for a sign that the tables were copied without their sequences, and refuse to start.
+const useInboxSequence = `SELECT nextval(q) AS n FROM CAST(pg_get_serial_sequence('quorate_inbox','seq') AS regclass) q` +
+	` WHERE CASE WHEN has_sequence_privilege(q,'USAGE') THEN pg_sequence_last_value(q) IS NULL END`
+
 // appendTokenSweep appends the sweep to a transaction that stores so many tokens. It returns nil if there are none.
 func appendTokenSweep(stmts []engine.Statement, db DB, stored int) ([]engine.Statement, *tokenSweep) {
 	if stored == 0 {
 		return stmts, nil
+	}
+	if db.isPostgres() {
+		stmts = append(stmts, engine.Statement{Name: "sweep", SQL: useInboxSequence})
 	}
 	s := &tokenSweep{index: len(stmts), most: int64(sweptPerToken * stored), upTo: db.now(), sweptUpTo: cmp.Or(db.SweptUpTo, new(atomic.Int64))}
 	from := time.UnixMilli(s.sweptUpTo.Load())

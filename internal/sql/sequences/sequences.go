@@ -107,8 +107,8 @@ func Look(run Run) (*State, error) {
 			if is(7) {
 				need += `,` + recorded
 			}
-			if is(9) { // each token has come with an event
-				need += `,CASE WHEN q.n=0 THEN (SELECT 1 FROM quorate_sent LIMIT 1) END`
+			if is(9) { // Each token has come with an event, except for those of deletions, which begin with x.
+				need += `,CASE WHEN q.n=0 THEN (SELECT 1 FROM quorate_sent WHERE token<'x' OR token>='y' LIMIT 1) END`
 			}
 			if is(10) {
 				suspect = `CASE WHEN q.n=0 THEN EXISTS(SELECT FROM executions) AND (SELECT min(name) FROM quorate_locks WHERE name>='~fleet/') LIKE '~fleet/%' END`

@@ -52,6 +52,34 @@ const (
 	jumped    = 1e15
 )
 
+// A deletion stores a token, which has not come with an event.
+func TestADeletionIsNoSignOfACopy(t *testing.T) {
+	for _, mayUseSequence := range []bool{true, false} {
+		roles := migrated(t)
+		if !mayUseSequence {
+			app := compat.Texts(t, roles.App.Open(t), `SELECT current_user::text`)[0]
+			roles.Owner.Script(t, `REVOKE ALL ON SEQUENCE quorate_inbox_seq_seq FROM `+app)
+		}
+		s, err := store.Open(t.Context(), postgres.Server(roles.App.Address, postgres.WithLogger(quiet)))
+		must(t, err)
+		for range 2 {
+			saved, err := s.Save(t.Context(), store.NewExecution("token"))
+			must(t, err)
+			must(t, s.Delete(t.Context(), saved.Execution()))
+		}
+		must(t, s.Close())
+		must(t, openStore(t, roles.App.Address))
+		must(t, openStore(t, roles.Owner.Address))
+		want := int64(1)
+		if mayUseSequence {
+			want = 2 // Release 0.12 refuses a database with any token if no number has been taken.
+		}
+		if n := next(t, roles.Owner, "quorate_inbox", "seq"); n != want {
+			t.Errorf("the inbox goes on at %d, want %d", n, want)
+		}
+	}
+}
+
 func TestEachSignOfACopy(t *testing.T) {
 	signs := map[string]string{
 		"quorate_inbox":    event,

@@ -2252,7 +2252,7 @@ SELECT q.n,
         FROM quorate_migrations
         WHERE component~('^'||'sequences from '||'[0-9]{1,18}$')
       ),
-      CASE WHEN q.n=0 THEN (SELECT 1 FROM quorate_sent LIMIT 1) END
+      CASE WHEN q.n=0 THEN (SELECT 1 FROM quorate_sent WHERE token<'x' OR token>='y' LIMIT 1) END
   ),
   CASE
     WHEN q.n=0 THEN EXISTS(SELECT FROM executions) AND (SELECT min(name) FROM quorate_locks WHERE name>='~fleet/') LIKE '~fleet/%'
@@ -14707,6 +14707,11 @@ FROM quorate_locks
 WHERE name>?1
 ORDER BY name
 LIMIT ?3;
+
+-- sweep
+SELECT nextval(q) AS n
+FROM CAST(pg_get_serial_sequence('quorate_inbox','seq') AS regclass) q
+WHERE CASE WHEN has_sequence_privilege(q,'USAGE') THEN pg_sequence_last_value(q) IS NULL END;
 
 -- sweep
 SELECT space,key,expires FROM quorate_cache WHERE until<=?1 ORDER BY until LIMIT ?2;

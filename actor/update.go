@@ -24,7 +24,8 @@ type UpdateFuture = Future[store.Committed]
 // event as processed or adds a trace step.
 //
 // An update fails with [store.ErrGone], and changes nothing, if its [store.Commit.ProcessedEvent] is already recorded, or
-// if it fires a timer that no longer exists.
+// if it fires a timer that no longer exists. For a recorded event, ErrGone also replaces an error of fn, so set
+// ProcessedEvent first.
 //
 // Writers take turns on a busy execution. A store whose commits to an execution have met only conflicts for half a
 // second asks for a turn. Until it has succeeded, or has stopped trying for three seconds, Update pauses on that

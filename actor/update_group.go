@@ -33,9 +33,10 @@ type updateResult struct {
 	err   error            // set if the update skipped or failed, and so changes nothing
 	state *store.Execution // what a change has left, at its own version
 
-	fires                 []store.Timer
-	consumes              bool // the change handles an event or a timer, and fails if that is gone
-	outboxEntries, spawns int  // how many outbox entries and spawns the update has added
+	fires                 []store.Timer // of an update that skipped
+	event                 string        // the ProcessedEvent of an update that failed
+	consumes              bool          // the change handles an event or a timer, and fails if that is gone
+	outboxEntries, spawns int           // how many outbox entries and spawns the update has added
 }
 
 // buildGroup forms the next group. It calls the queued functions in order, each on the state that the previous one left,
@@ -54,7 +55,7 @@ func (o *owner) buildGroup() {
 		}
 		c, w, err := o.change(u, g.state)
 		if err != nil {
-			g.results = append(g.results, updateResult{u: u, err: err, fires: c.Fires})
+			g.results = append(g.results, updateResult{u: u, err: err, fires: c.Fires, event: c.ProcessedEvent})
 			continue
 		}
 		groupTouchesTimers := len(g.commit.Fires)+len(g.commit.Timers) > 0
@@ -155,7 +156,7 @@ func (o *owner) finish(r updateResult, done store.Committed) {
 	case errors.Is(r.err, store.ErrSkip):
 		r.u.finish(store.Committed{}, o.deleteTimers(r.u, r.fires))
 	default:
-		r.u.finish(store.Committed{}, r.err)
+		r.u.finish(store.Committed{}, o.unlessRepeat(r.event, r.err))
 	}
 }
 

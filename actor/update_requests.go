@@ -1,8 +1,10 @@
 package actor
 
 import (
+	"cmp"
 	"context"
 	"errors"
+	"fmt"
 	"time"
 
 	"github.com/quorate/quorate/internal/base/hidden"
@@ -15,14 +17,11 @@ import (
 func (o *owner) load() bool {
 	asOf := o.lastAdmitted()
 	o.awaitEarlierWrites()
-	c := o.updater.core
-	value, err := c.st.PrepareLoad(o.id)
+	value, err := o.updater.core.st.PrepareLoad(o.id)
 	if err == nil {
-		r := newReadFuture(o.updater.ctx, c.loads.delayReason(), takeExecution)
-		o.beginRequest(c.loads.movedAt)
-		c.loads.submit(o.updater.ctx, readKey{load, o.id, ""}, false /* try */, r, value)
-		o.state, err = r.Await(context.Background())
-		o.endRequest(false /* hasCommitted */)
+		var loaded store.Loaded
+		loaded, err = o.read(readKey{load, o.id, ""}, value)
+		o.state = loaded.Execution
 	}
 	if errors.Is(err, store.ErrNotFound) {
 		o.state, err = noExecution, nil // One of the updates may create it.
@@ -35,6 +34,33 @@ func (o *owner) load() bool {
 	}
 	o.asOf = asOf
 	return true
+}
+
+// read queues a read among the store's loads, and waits for the result.
+func (o *owner) read(key readKey, value *store.Read) (store.Loaded, error) {
+	loads := o.updater.core.loads
+	r := newReadFuture(o.updater.ctx, loads.delayReason(), takeLoaded)
+	o.beginRequest(loads.movedAt)
+	defer o.endRequest(false /* hasCommitted */)
+	loads.submit(o.updater.ctx, key, false /* try */, r, value)
+	return r.Await(context.Background())
+}
+
+// unlessRepeat returns the error of an update's function, or [store.ErrGone] if its event has been processed, as
+// [store.Store.Update] does.
+func (o *owner) unlessRepeat(event string, refusal error) error {
+	if event == "" {
+		return refusal
+	}
+	value, err := o.updater.core.st.PrepareIsProcessed(o.id, event)
+	if err != nil {
+		return err
+	}
+	found, err := o.read(readKey{isProcessed, o.id, event}, value)
+	if found.Processed {
+		return fmt.Errorf("execution %q: %w: the event %q is %w", o.id, store.ErrConflict, event, store.ErrGone)
+	}
+	return cmp.Or(err, refusal)
 }
 
 // awaitEarlierWrites waits for the execution's pending writes, which a load would overtake.

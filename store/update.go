@@ -1,6 +1,7 @@
 package store
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -32,7 +33,7 @@ var ErrSkip = errors.New("skip this update")
 // never pauses for other writers.
 //
 // If fn sets [Commit.ProcessedEvent] to an id that is already recorded, Update changes nothing and
-// fails with [ErrGone].
+// fails with [ErrGone], even if fn then returns an error of its own.
 //
 // If fn returns [ErrSkip], Update returns a zero Committed and no error. Any other error from fn is
 // returned unchanged. Update can also fail like [Store.Load] and [Store.Commit].
@@ -102,11 +103,24 @@ func (s *Store) tryUpdate(ctx context.Context, deadline time.Time, id string, fn
 	if errors.Is(err, ErrSkip) {
 		return Committed{}, false, s.deleteTimers(ctx, c.Fires)
 	} else if err != nil {
-		return Committed{}, false, err
+		return Committed{}, false, s.unlessRepeat(ctx, id, c.ProcessedEvent, err)
 	}
 	hidden.Of(c).RefusesRepeat = true
 	done, err = s.Commit(ctx, c)
 	return done, errors.Is(err, ErrConflict) && !errors.Is(err, ErrGone), err
+}
+
+// unlessRepeat returns the error of an update's function, or [ErrGone] if its event has been processed. The function may
+// have failed only because of that, as when a withdrawal has used up the balance.
+func (s *Store) unlessRepeat(ctx context.Context, id, event string, refusal error) error {
+	if event == "" {
+		return refusal
+	}
+	isRepeat, err := s.IsProcessed(ctx, id, event)
+	if isRepeat {
+		return fmt.Errorf("execution %q: %w: the event %q is %w", id, ErrConflict, event, ErrGone)
+	}
+	return cmp.Or(err, refusal)
 }
 
 func (s *Store) deleteTimers(ctx context.Context, timers []Timer) error {

@@ -20,6 +20,28 @@ func handling(event string) func(*store.Commit) error {
 }
 
 var repeatCases = []storeCase{
+	{promise: "a repeated event is gone, even if its function now fails", run: func(e *env) {
+		e.create("wallet")
+		errNoFunds := errors.New("no funds")
+		withdraw := func(event string) error {
+			_, err := e.api.Update(e.ctx, "wallet", func(c *store.Commit) error {
+				c.ProcessedEvent = event
+				if c.Execution.ProcessedEvents > 0 {
+					return errNoFunds
+				}
+				c.Execution.ProcessedEvents++
+				return nil
+			})
+			return err
+		}
+		if err := withdraw("first"); err != nil {
+			e.Fatal(err)
+		}
+		if err := withdraw("first"); !errors.Is(err, store.ErrGone) || errors.Is(err, errNoFunds) {
+			e.Errorf("the repeat gave %v", err)
+		}
+		e.wantErr(withdraw("second"), errNoFunds)
+	}},
 	{promise: "an event takes effect once, however many updates handle it", ownPace: true, run: func(e *env) {
 		const executions, callers = 8, 5
 		stores := []api{e.api, e.another()}

@@ -23,7 +23,7 @@ type database struct {
 	trouble  troubleFunc
 	// isCluster is set if the database is replicated, and trouble tells when requests do not reach it.
 	isCluster bool
-	// batchesLists is set if a shared request saves round trips, and does not make writes wait for all its queries.
+	// batchesLists is set if a shared request saves round trips.
 	batchesLists bool
 	// readsEagerly is set if more requests for reads shorten their wait without delaying writes.
 	readsEagerly bool
@@ -33,9 +33,8 @@ func newDatabase(eng engine.Engine, limit time.Duration, isStrict bool) database
 	db := database{traits: eng.Traits(), limit: limit, isStrict: isStrict, trouble: troubleOf(eng)}
 	_, reportsTrouble := eng.(engine.Troubled)
 	db.isCluster = reportsTrouble && nature.IsReplicated(db.traits)
-	costs := nature.ReadCostsOf(eng)
-	db.batchesLists = !nature.IsEmbedded(db.traits) && !costs.BlockWrites
-	db.readsEagerly = db.batchesLists && !costs.AreRateLimited
+	db.batchesLists = !nature.IsEmbedded(db.traits)
+	db.readsEagerly = db.batchesLists && !nature.ReadCostsOf(eng).AreRateLimited
 	return db
 }
 

@@ -32,8 +32,7 @@
 //
 // # Reading
 //
-// [Store.Load] sees every commit that was acknowledged before the load began. For a rare exception on
-// rqlite, see client.WithStrongReads. [Store.List] and [Store.Count]
+// [Store.Load] sees every commit that was acknowledged before the load began. [Store.List] and [Store.Count]
 // find executions by status, definition, label or time. The store does not deliver messages, fire timers or
 // create children itself. Your runtime polls for that work with [Store.PendingOutbox], [Store.DueTimers] and
 // [Store.PendingSpawns].

@@ -21,8 +21,7 @@ import (
 //   - by nothing, by ParentID or by one label, with an optional IDPrefix;
 //   - by DefinitionID, with optional Status and RootsOnly, and with either IDPrefix or NewestFirst and FinishedBefore.
 //
-// Any other list may read many rows, so it gets a request of its own. With client.WithStrongReads every list does,
-// because writes would wait for the whole batch.
+// Any other list may read many rows, so it gets a request of its own.
 func (s *Store) List(ctx context.Context, q store.ListQuery) *Future[store.Page] {
 	q.Status, q.Labels = slices.Clone(q.Status), slices.Clone(q.Labels)
 	return submitScan(ctx, s, fmt.Sprintf("list\x00%#v", q), s.ifSmall(smallQuery{ListQuery: q}), clonePage,

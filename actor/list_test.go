@@ -217,7 +217,6 @@ func TestListsLeaveRoomForWrites(t *testing.T) {
 		wantPeak, wantPerBatch int
 	}{
 		"a cluster":    {isReplicated: true, readers: 4, wantPeak: 8, wantPerBatch: 2},
-		"strong reads": {costs: nature.ReadCosts{BlockWrites: true}, isReplicated: true, readers: 4, wantPeak: 4, wantPerBatch: 1},
 		"a rate limit": {costs: nature.ReadCosts{AreRateLimited: true}, isReplicated: true, readers: 4, wantPeak: 5, wantPerBatch: 2},
 		"a small pool": {readers: 1, wantPeak: 1, wantPerBatch: 2},
 	} {

@@ -46,7 +46,7 @@ func takeLoaded(r *store.Read) store.Loaded        { return r.Loaded() }
 func takeProcessed(r *store.Read) bool             { return r.Loaded().Processed }
 
 // Load returns a future for the execution with the given id. It sees every commit that was acknowledged
-// before Load was called. For a rare exception on rqlite, see client.WithStrongReads.
+// before Load was called.
 //
 // Queued loads are batched into one request. Several loads of the same execution read its row once, and each
 // caller gets its own copy.

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/quorate/quorate/internal/base/enginectx"
 	"github.com/quorate/quorate/internal/base/retry"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
@@ -41,8 +42,11 @@ func (s bareService) createAll(ctx context.Context, execs []*store.Execution, pe
 	return nil
 }
 
+// withoutProof makes a query use rqlite's own level linearizable, as a client without Quorate would.
+func withoutProof(ctx context.Context) context.Context { return enginectx.Poll.Mark(ctx) }
+
 func (s bareService) read(ctx context.Context, id string) (*store.Execution, error) {
-	results, err := s.eng.Query(ctx, engine.Linearizable, []engine.Statement{{
+	results, err := s.eng.Query(withoutProof(ctx), engine.Linearizable, []engine.Statement{{
 		SQL:  `SELECT data FROM executions WHERE id=?`,
 		Args: []engine.Value{engine.Text(id)},
 	}})

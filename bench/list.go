@@ -62,7 +62,7 @@ func (s storeService) list(ctx context.Context, prefix string) (int, error) {
 
 // list reads and decodes the same fields as a store's list. It parses each document only once.
 func (s bareService) list(ctx context.Context, prefix string) (int, error) {
-	results, err := s.eng.Query(ctx, engine.Linearizable, []engine.Statement{{
+	results, err := s.eng.Query(withoutProof(ctx), engine.Linearizable, []engine.Statement{{
 		SQL: `SELECT id,definition_id,version,json_extract(data,'$.status','$.outcome','$.active_path','$.error','$.parent_id',` +
 			`'$.created_at','$.updated_at','$.finished_at') AS summary FROM executions WHERE id>=? AND id<? ORDER BY id LIMIT 101`,
 		Args: []engine.Value{engine.Text(prefix), engine.Text(prefix + "~")},

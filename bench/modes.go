@@ -34,7 +34,7 @@ type environment struct {
 }
 
 var (
-	poolMode  = &mode{"sync-pool", "the synchronous store with a connection for each caller", usesStore, openPool}
+	poolMode  = &mode{"sync-pool", "the synchronous store with a connection for each caller; on rqlite, loads share requests, and only bare is unbatched", usesStore, openPool}
 	actorMode = &mode{"actor", "the asynchronous store, each caller awaits each future", usesStore, openActor}
 )
 

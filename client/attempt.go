@@ -1,35 +1,29 @@
 package client
 
 import (
-	"cmp"
 	"context"
-	"time"
 
 	"github.com/quorate/quorate/store/engine"
 )
 
-// attempt tries a call once on n, and updates the leader's state from the result. It reports needsStrong if a
-// linearizable read has to be repeated at the level strong.
+// attempt tries a call once on n, and updates the leader's state from the result. It reports needsRepeat if a
+// linearizable read has to be repeated at once, in another way.
 //
 // The caller has taken a connection slot of n. attempt releases the slot only after the update, so that no waiting call
 // is sent to a node that has just turned out not to lead.
-func (c *cluster) attempt(ctx context.Context, n *node, cl *call) (r response, f *failure, needsStrong bool) {
+func (c *cluster) attempt(ctx context.Context, n *node, cl *call) (r response, f *failure, needsRepeat bool) {
 	defer n.slots.release()
-	sent := time.Now()
-	r, f = c.roundTrip(ctx, n, cl)
-	hasResponse := f == nil
-	wasLinearizable := hasResponse && cl.isLinearizable && !r.wasStrong
-	if wasLinearizable && n.version().before(linearizableSince) {
+	way, f := c.prepareRead(ctx, n, cl)
+	if f == nil {
+		r, f = c.roundTrip(ctx, n, cl, way)
+	}
+	if f == nil && cl.isLinearizable && !way.isInLog && n.version().before(linearizableSince) {
 		// The response has revealed an old server, which treats the level linearizable as weak.
 		r.body.release()
 		return response{}, nil, true
 	}
-	if hasResponse {
-		f = c.decodeResponse(n, cl, r)
-		if wasLinearizable && !cl.readsNoData && n.mayBeStale(sent, f) {
-			f = cmp.Or(c.verifyLeader(ctx, n), f)
-		}
-		if f != nil {
+	if f == nil {
+		if f = c.decodeResponse(n, cl, r); f != nil {
 			r.body.release()
 		}
 	}
@@ -39,8 +33,8 @@ func (c *cluster) attempt(ctx context.Context, n *node, cl *call) (r response, f
 		}
 		return r, nil, false
 	}
-	if cl.isLinearizable && !cl.needsStrong && f.isApplyTimeout() {
-		cl.needsStrong = true
+	if cl.skipsProof && f.isApplyTimeout() {
+		cl.skipsProof = false
 		return response{}, f, true
 	}
 	c.handleFailure(ctx, cl, n, f)

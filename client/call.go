@@ -34,12 +34,12 @@ type call struct {
 	allowsAnyNode          bool // A follower may serve the call.
 	isProbe                bool // The request is neither counted in Stats.Requests nor watched for hanging.
 	skipsRateLimit         bool
-	readsNoData            bool // The response cannot be stale, so the check in stale.go is skipped.
 	wantsExactValues       bool // The rows go to the application. See format.go.
 	lostResultsMeanApplied bool // If the server fails to encode the results, it has applied all statements.
 
-	isLinearizable bool // The query needs the level linearizable or strong.
-	needsStrong    bool // The level linearizable has failed. See [failure.isApplyTimeout].
+	isLinearizable bool // The query must see all acknowledged writes. See proof.go.
+	skipsProof     bool // The linearizable query is a poll or a ping.
+	isBrief        bool // The linearizable query takes so little time that writes may wait for it.
 	sendsDeadline  bool // The call is a read, and tells the server how long the caller will wait.
 
 	attemptTimeout time.Duration // 0 means the default
@@ -54,8 +54,8 @@ type call struct {
 
 // response is a complete HTTP response with status 200.
 type response struct {
-	body      *buffer // The caller must release it.
-	wasStrong bool    // A linearizable read was sent at the level strong.
+	body        *buffer // The caller must release it.
+	connsBefore uint64  // how many connections the engine had opened before it sent the request
 }
 
 // do runs a call: it waits for the rate limit, and makes attempts until one succeeds or none may follow.
@@ -108,9 +108,9 @@ func (c *cluster) attemptWithRetries(ctx context.Context, cl *call) (response, *
 			c.stats.retries.Add(1)
 		}
 		retries.attempts++
-		r, f, needsStrong := c.attempt(ctx, n, cl)
+		r, f, needsRepeat := c.attempt(ctx, n, cl)
 		switch {
-		case needsStrong:
+		case needsRepeat:
 			retries.lastFailure = cmp.Or(f, retries.lastFailure)
 		case f == nil:
 			return r, nil
@@ -221,10 +221,8 @@ func (c *cluster) acquireSlot(ctx context.Context, n *node, cl *call) (hasSlot b
 // acquireWhileLeader waits for one of n's semaphores. It gives up without a failure if the call needs the leader and n
 // no longer leads.
 func (c *cluster) acquireWhileLeader(ctx context.Context, n *node, cl *call, s semaphore) (isAcquired bool, _ *failure) {
-	select {
-	case s <- struct{}{}:
+	if s.tryAcquire() {
 		return true, nil
-	default:
 	}
 	for {
 		var leaderChanged <-chan struct{}

@@ -33,7 +33,6 @@ type cluster struct {
 	attemptTimeout  time.Duration
 	isTimeoutStrict bool
 	maxResponse     int64
-	strongReads     bool
 
 	background    singleflight.Group      // runs at most one task per key
 	vetting       semaphore               // admits one node at a time to vet
@@ -60,12 +59,11 @@ func newCluster(nodes *nodeSet, o *options) *cluster {
 		attemptTimeout:  o.attemptTimeout,
 		isTimeoutStrict: o.isTimeoutStrict,
 		maxResponse:     o.maxResponse,
-		strongReads:     o.strongReads,
 	}
 	c.lifetime, c.cancel = context.WithCancel(context.Background())
 	c.pool = newPool(c.lifetime, o, c.stats, c.dialChecked)
 	if o.perSecond > 0 {
-		c.rateLimit = newRateLimit(o.perSecond, o.burst)
+		c.rateLimit = newRateLimit(o.perSecond, o.burst, time.Now)
 		// Calls pass the rate limit in order, so each waits for all parts of refused batches that are queued there.
 		// Those parts may therefore take up only half a second's worth of requests.
 		c.refusalLimit = heldup.NewRefusalLimit(int(min(float64(o.maxConns), o.perSecond/2)))

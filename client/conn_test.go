@@ -235,6 +235,9 @@ func TestCancelledCallerLeavesAtOnce(t *testing.T) {
 				continue
 			}
 			for _, p := range []string{"timeout", "db_timeout", "linearizable_timeout"} {
+				if p == "linearizable_timeout" && q.Get("level") != "linearizable" {
+					continue
+				}
 				if d, err := time.ParseDuration(q.Get(p)); err != nil || d > 50*time.Millisecond {
 					t.Errorf("%s = %q for a caller with 50 ms", p, q.Get(p))
 				}

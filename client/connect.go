@@ -24,13 +24,14 @@ const minConnectStepTimeout = 5 * time.Second
 //
 // Each URL is the HTTP or HTTPS address of a node, such as http://10.0.0.1:4001, or a
 // comma-separated list such as http://user:password@host1:4001,host2:4001. An address without a
-// scheme uses the scheme of the address before it. A path is used as a prefix for rqlite's own
+// scheme uses the scheme of the address before it, or else http. With credentials, http is assumed only for
+// localhost and loopback addresses. A path is used as a prefix for rqlite's own
 // paths. Credentials must be percent-encoded, and be the same in all URLs that have them.
 //
 // One URL is enough if the user has rqlite's permission "status", which lets the client discover the other nodes. With the
 // URLs of all nodes, Open is faster, and also works while one node is down.
 //
-// Open fails immediately for an invalid URL or option ([*engine.InvalidError]), wrong credentials
+// Open fails immediately for an invalid URL or option, or URLs of different clusters ([*engine.InvalidError]), wrong credentials
 // ([engine.ErrUnauthorized]), a TLS failure ([engine.ErrInsecure]), or a server that is not rqlite ([engine.ErrProtocol]).
 // If it runs out of attempts or ctx ends, the error matches [engine.ErrUnavailable] and wraps the last failure.
 func Open(ctx context.Context, urls []string, opts ...Option) (*Engine, error) {
@@ -44,7 +45,7 @@ func Open(ctx context.Context, urls []string, opts ...Option) (*Engine, error) {
 	}
 	c := newCluster(nodes, o)
 	e := &Engine{c: c, rowsPerStatement: defaultRows, schema: &schemaCache{refreshing: make(chan struct{}, 1)}}
-	*hidden.Of(&e.readCosts) = nature.ReadCosts{BlockWrites: c.strongReads, AreRateLimited: c.rateLimit != nil}
+	*hidden.Of(&e.readCosts) = nature.ReadCosts{AreRateLimited: c.rateLimit != nil}
 	if err = c.connect(ctx, o.connectAttempts, o.connectInterval); err == nil && o.tuneNodes {
 		err = e.keepTuned(ctx)
 	}
@@ -108,12 +109,17 @@ func (c *cluster) connectOnce(ctx context.Context, limit time.Duration) error {
 		return closedFailure().toError("connect", false /* write */)
 	}
 	defer c.endWork()
+	began := time.Now()
 	lookup := c.findFirstLeader(ctx, limit)
 	if lookup.leader == nil {
 		return lookup.failure.toError("connect", false /* write */)
 	}
 	c.leader.replace(nil, lookup.leader)
 	if err := c.ping(ctx, "connect", max(limit, minConnectStepTimeout)); err != nil {
+		return err
+	}
+	// A node that takes much longer than the leader has taken is probably down.
+	if err := c.checkAgreement(ctx, lookup.from, max(contactWait, 2*time.Since(began))); err != nil {
 		return err
 	}
 	c.startDiscovery(ctx, lookup.leader)

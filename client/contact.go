@@ -23,11 +23,15 @@ func (c *cluster) contact(n *node) <-chan singleflight.Result {
 		if !wasOurs && !c.vet(n) {
 			return
 		}
+		isLeader := f == nil
+		if isLeader {
+			c.preferOwnAddress(n)
+		}
 		current := c.leader.current()
 		if current == nil || !current.isGateway {
 			return
 		}
-		if isLeader := f == nil; isLeader {
+		if isLeader {
 			c.leader.replace(current, n)
 		} else if wasOurs {
 			// The gateway stood in for n, which no longer leads. Its successor may be reachable directly.

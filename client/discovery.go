@@ -68,6 +68,9 @@ func (c *cluster) listNodes(ctx context.Context, n *node) (leader *node, f *fail
 	if list.leader >= 0 {
 		leader = nodes[list.leader]
 	}
+	if leader != nil {
+		c.preferOwnAddress(leader)
+	}
 	return leader, nil
 }
 
@@ -83,9 +86,7 @@ func (c *cluster) startDiscovery(ctx context.Context, leader *node) {
 	if f != nil && !c.nodes.configuredOnly {
 		c.log.Warn("rqlite nodes cannot be listed, only the configured ones are used; check that the user has the permission 'status'", "error", f.err)
 	}
-	isForbidden := f != nil && f.reason == engine.ErrUnauthorized
-	hasOneFixedNode := c.nodes.configuredOnly && len(c.nodes.all()) == 1
-	if !isForbidden && !hasOneFixedNode {
+	if isForbidden := f != nil && f.reason == engine.ErrUnauthorized; !isForbidden {
 		c.running.Go(c.keepListing)
 	}
 }

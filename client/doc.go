@@ -19,8 +19,8 @@
 //   - The error of a write says whether the write was not applied, was applied, or has an unknown outcome.
 //   - A read is retried after any temporary failure, until its context ends. It then returns at once, but its request may
 //     run until it is 250 ms old, so that the connection stays usable.
-//   - A linearizable read sees every write that was acknowledged before the read began. By default there is a rare
-//     exception after the leader has been paused, which [WithStrongReads] removes. See "What a read sees" in docs/rqlite.md.
+//   - A linearizable read sees every write that was acknowledged before the read began. It costs an entry of the Raft log.
+//     See "What a read sees" in docs/rqlite.md.
 //   - Errors and logs never contain credentials. Text that they quote from a server is limited to one line of 1 KiB.
 //
 // # Failover
@@ -50,8 +50,8 @@
 // write creates the table, which keeps the last 100,000 tokens. If a write was duplicated, its error matches
 // [engine.ErrApplied]. During a change of leader, the error may match [engine.ErrOutcomeUnknown]. The store handles both.
 //
-// Behind a load balancer, only [WithAttemptTimeout] detects a node that hangs, and only [WithStrongReads] protects
-// against stale reads. Avoid load balancers that pin a client to one node: rqlite cannot forward text that is not UTF-8,
+// Behind a load balancer, only [WithAttemptTimeout] detects a node that hangs, and writes wait for each linearizable
+// query: see [Engine.Query]. Avoid load balancers that pin a client to one node: rqlite cannot forward text that is not UTF-8,
 // so a read of such text is retried until it reaches the leader directly. Quorate itself never writes such text.
 //
 // # Who gets the credentials
@@ -115,7 +115,7 @@
 //
 // An rqlite node keeps two idle read connections to its SQLite file, and parses the whole schema whenever it opens
 // another. Many concurrent reads are therefore expensive, so the asynchronous store limits how many it sends at once. If the
-// nodes are far apart, allow for more CPU on the leader: reads wait for the same heartbeat and then run together.
+// nodes are far apart, allow for more CPU on the leader: reads wait for the same round of consensus and then run together.
 //
 // rqlite's flag -db-max-ro-conns limits those connections, which Quorate's own reads do not need. Slow queries can then
 // block the client's checks of the leader, so that sends fail, workers lose their leases, and a job can run twice. A node

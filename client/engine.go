@@ -23,9 +23,7 @@ import (
 //
 // Times, ids and random values always come from the client, also where SQL asks for them: see replicate.go.
 //
-// The level strong writes each read into the Raft log. The level linearizable needs only a heartbeat, so it is the default,
-// although a leader that was paused can answer it with old data: see stale.go. After a change of its members, an idle
-// cluster answers no linearizable read until something is written. A read then falls back to strong.
+// proof.go explains why no linearizable read is stale.
 
 // Engine implements [engine.Engine] for an rqlite cluster. Create one with [Open]. It is safe for concurrent use.
 type Engine struct {
@@ -140,9 +138,13 @@ func (e *Engine) exec(ctx context.Context, stmts []engine.Statement, receiptLen 
 // [engine.Statement] must hold a single statement.
 //
 // [engine.Linearizable] and [engine.Weak] queries go to the leader, and [engine.Stale] queries go
-// to any node. "What a read sees" in docs/rqlite.md states what a linearizable query guarantees. It
-// is sent through the Raft log (rqlite's level "strong") in three cases: if [WithStrongReads] is
-// set, if the server is older than 8.32.4, or if the leader has timed out waiting to apply its log.
+// to any node.
+//
+// A linearizable query sees every write that was acknowledged before it began. It first waits for an empty entry of the
+// Raft log, and then runs on the leader without delaying writes. In two cases the query itself is that entry (rqlite's
+// level "strong"): if the address may be a load balancer, or if the server is older than 8.32.4. Every node then runs
+// it while writes wait, and cancels it after half of [WithAttemptTimeout]. A weak query never uses the log. See "What a
+// read sees" in docs/rqlite.md.
 //
 // Query retries after any temporary failure, until ctx ends. All its errors match [engine.ErrNotApplied], with the same
 // reasons as those of [Engine.Exec].
@@ -165,6 +167,8 @@ func (e *Engine) Query(ctx context.Context, level engine.Consistency, stmts []en
 	switch level {
 	case engine.Linearizable:
 		cl.isLinearizable = true
+		cl.skipsProof = enginectx.Poll.In(ctx)
+		cl.isBrief = enginectx.Brief.In(ctx)
 	case engine.Weak:
 		cl.query = "level=weak&redirect"
 	case engine.Stale:

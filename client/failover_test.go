@@ -116,8 +116,8 @@ func TestLeaderChangeIsFollowed(t *testing.T) {
 		if n := applied(t, c, "a"); n != 9 {
 			t.Errorf("applied %d times", n)
 		}
-		if n := requests(c, rqlitetest.KindDB); n > 9*3 {
-			t.Errorf("%d requests, want at most 27%s", n, describe(c.Log()))
+		if n := requests(c, rqlitetest.KindDB); n > 9*4 {
+			t.Errorf("%d requests, want at most 36%s", n, describe(c.Log()))
 		}
 		if s := e.Stats(); s.Redirects < 8 || s.LeaderChanges < 8 {
 			t.Errorf("stats %+v", s)

@@ -45,7 +45,7 @@ func (f *failure) isRetryable(write bool) bool {
 // isApplyTimeout reports whether a linearizable read timed out while it waited for the leader to apply its log.
 //
 // That happens in an idle cluster after a change of members, because the server counts that log entry as applied only
-// once another follows. A read at the level strong adds such an entry.
+// once another follows. A read with a proof adds such an entry.
 func (f *failure) isApplyTimeout() bool {
 	var e *ServerError
 	return errors.As(f.err, &e) && strings.HasSuffix(e.Message, fsmTimeout)

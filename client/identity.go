@@ -75,7 +75,7 @@ func (e *Engine) establishIdentity(ctx context.Context) {
 		return
 	}
 	var names []string
-	cl := &call{op: "query", method: http.MethodPost, path: "/db/query", query: "redirect", isLinearizable: true, sendsDeadline: true, maxResponse: maxProbeResponse, body: newBuffer()}
+	cl := &call{op: "query", method: http.MethodPost, path: "/db/query", query: "redirect", isLinearizable: true, isBrief: true, sendsDeadline: true, maxResponse: maxProbeResponse, body: newBuffer()}
 	defer cl.body.release()
 	cl.body.b = append(cl.body.b, identityQuery...)
 	cl.decode = func(body []byte, _ version) *failure {

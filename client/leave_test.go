@@ -63,3 +63,18 @@ func TestRealAbandonedReadsKeepTheirConnection(t *testing.T) {
 		t.Error("want at most 5 connections for at least 10 reads")
 	}
 }
+
+func TestAbandonedReadsLeaveConnectionsForWrites(t *testing.T) {
+	inBubble(t, func(t *testing.T, c *rqlitetest.Cluster, e *client.Engine) {
+		c.Inject(rqlitetest.Match{Kind: rqlitetest.KindQuery}, rqlitetest.Hang())
+		for range 2 * maxConns {
+			_, err := e.Query(within(t, time.Millisecond), engine.Weak, selectOne)
+			wantKinds(t, err, context.DeadlineExceeded)
+		}
+		if open := e.Stats().OpenConnections; open > maxConns/2 {
+			t.Errorf("%d connections are open", open)
+		}
+		_, err := e.Exec(within(t, time.Millisecond), count("a"))
+		check(t, err)
+	})
+}

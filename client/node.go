@@ -17,6 +17,7 @@ type node struct {
 	header     http.Header // sent with each request; never changed
 	postHeader http.Header // replaces header in requests with a body
 	slots      semaphore   // has a slot for each allowed connection; shared with the gateway
+	abandoned  semaphore   // has a slot for each read that may keep its connection after its caller has left
 	queues     callQueues  // the calls that wait for a slot
 
 	isConfigured  bool  // The URL was passed to Open.
@@ -31,6 +32,7 @@ type node struct {
 	isListBlocked    atomic.Bool  // The last checkMembers got no answer from rqlite.
 	hasResponded     atomic.Bool  // The node has responded at least once.
 	isBeingContacted atomic.Bool  // keepContacting is running.
+	isOneNode        atomic.Bool  // The address is known to lead to a single node.
 	selfRedirects    atomic.Int64 // how often the address has redirected to itself
 
 	listedAs memberID // the member that last advertised this address; guarded by nodeSet.mu
@@ -43,9 +45,7 @@ type node struct {
 	fullUntil time.Time // Its disk was full, and it is avoided until then.
 	pending   map[*pendingAttempt]struct{}
 
-	lastRecheck  recheck // see rejection.go
-	lastResponse time.Time
-	silenceEnded time.Time // when the node last responded after a long silence: see stale.go
+	lastRecheck recheck // see rejection.go
 }
 
 // pendingAttempt is an attempt that is waiting for its response. hang.go cancels it if another node takes over.
@@ -99,11 +99,6 @@ func (n *node) noteResponse() {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	n.failures, n.downUntil = 0, time.Time{}
-	now := time.Now()
-	if now.Sub(n.lastResponse) >= longSilence {
-		n.silenceEnded = now
-	}
-	n.lastResponse = now
 }
 
 // noteSilence records that a request got no response, so that other nodes are preferred for a while.

@@ -38,7 +38,7 @@ type nodeSet struct {
 // newNodeSet builds the set from the configured URLs.
 func newNodeSet(urls []string, o *options) (*nodeSet, error) {
 	s := &nodeSet{maxConns: o.maxConns, configuredOnly: o.configuredOnly}
-	parsed, err := parseNodeURLs(urls)
+	parsed, err := parseNodeURLs(urls, o.hasAuth)
 	if err != nil {
 		return nil, err
 	}
@@ -80,6 +80,7 @@ func newNodeSet(urls []string, o *options) (*nodeSet, error) {
 	}
 	for _, n := range s.nodes {
 		n.mayBeBalancer = !s.configuredOnly || len(s.nodes) == 1 // see WithConfiguredNodesOnly
+		n.isOneNode.Store(!n.mayBeBalancer)
 	}
 	return s, nil
 }
@@ -98,6 +99,8 @@ func (s *nodeSet) newNode(base url.URL, configured bool) *node {
 	n := &node{url: base, isConfigured: configured, header: s.header, postHeader: s.postHeader, slots: make(semaphore, s.maxConns), queues: newCallQueues()}
 	n.gateway = &node{url: base, isGateway: true, header: s.header, postHeader: s.postHeader, slots: n.slots, queues: newCallQueues()}
 	n.gateway.gateway = n.gateway
+	n.abandoned = make(semaphore, max(1, s.maxConns/4))
+	n.gateway.abandoned = n.abandoned
 	return n
 }
 
@@ -172,8 +175,30 @@ func (s *nodeSet) update(from *node, list nodeList, keep *node) []*node {
 			nodes[i].listedAs = list.members[i]
 		}
 	}
+	if isCurrent {
+		s.noteSingleNodes(nodes)
+	}
 	s.prune(nodes, keep, isComplete)
 	return nodes
+}
+
+// noteSingleNodes records which addresses lead to a single node: those that exactly one member advertises, or all if the
+// cluster has only one member. listed holds the node of each member, or nil. The caller holds the lock.
+func (s *nodeSet) noteSingleNodes(listed []*node) {
+	advertisers := make(map[*node]int)
+	for _, n := range listed {
+		advertisers[n]++
+	}
+	for _, n := range s.nodes {
+		switch {
+		case len(listed) == 1, advertisers[n] == 1:
+			n.isOneNode.Store(true)
+		case advertisers[n] > 1:
+			n.isOneNode.Store(false)
+		case n.mayBeBalancer && n.listedAs == memberID{}: // A member that is down advertises nothing, but keeps its address.
+			n.isOneNode.Store(false)
+		}
+	}
 }
 
 // prune removes discovered nodes that are missing from the latest list, except keep. If the list is incomplete, they may

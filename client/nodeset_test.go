@@ -4,7 +4,10 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 	"testing"
+
+	"github.com/quorate/quorate/store/engine"
 )
 
 // It does not matter what the other nodes speak.
@@ -100,4 +103,59 @@ func TestListedNodesAreBounded(t *testing.T) {
 // listOf returns a list of nodes whose first is the leader.
 func listOf(addresses ...string) nodeList {
 	return nodeList{members: make([]memberID, len(addresses)), addresses: addresses}
+}
+
+func TestCredentialsForAnotherHostNeedAScheme(t *testing.T) {
+	for _, tc := range []struct {
+		urls      []string
+		option    Option
+		isRefused bool
+	}{
+		{[]string{"app:secret@db1:4001"}, nil, true},
+		{[]string{"db1:4001"}, WithBasicAuth("app", "secret"), true},
+		{[]string{"app:secret@localhost:4001,db2:4001"}, nil, true},
+		{[]string{"db1:4001", "https://app:secret@db2:4001"}, nil, true},
+		{[]string{"db1:4001"}, nil, false},
+		{[]string{"http://app:secret@db1:4001,db2:4001", "db3:4001"}, nil, false},
+		{[]string{"app:secret@LOCALHOST:4001,127.0.0.2:4001,[::1]:4001"}, nil, false},
+	} {
+		o, err := newOptions([]Option{tc.option})
+		if err != nil {
+			t.Fatal(err)
+		}
+		_, err = newNodeSet(tc.urls, o)
+		if errors.Is(err, engine.ErrInvalid) != tc.isRefused || strings.Contains(fmt.Sprint(err), "secret") {
+			t.Errorf("%v: %v", tc.urls, err)
+		}
+	}
+}
+
+func TestWhichAddressesMayHideSeveralNodes(t *testing.T) {
+	o, err := newOptions(nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	s, err := newNodeSet([]string{"http://front:4001"}, o)
+	if err != nil {
+		t.Fatal(err)
+	}
+	front := s.nodes[0]
+	for _, step := range []struct {
+		advertised []string
+		mayHide    bool
+	}{
+		{[]string{"http://a:4001"}, false},
+		{[]string{"http://a:4001", "http://b:4001"}, true},
+		{[]string{"http://front:4001", "http://front:4001"}, true},
+		{[]string{"http://front:4001", "http://b:4001"}, false},
+		{[]string{"", "http://b:4001"}, false},
+	} {
+		list := nodeList{addresses: step.advertised, leader: len(step.advertised) - 1}
+		for i := range step.advertised {
+			list.members = append(list.members, memberID{nodeID: fmt.Sprint(i)})
+		}
+		if s.update(front, list, nil); front.mayHideSeveralNodes() != step.mayHide {
+			t.Errorf("with %v: want %v", step.advertised, step.mayHide)
+		}
+	}
 }

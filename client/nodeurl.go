@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"net"
 	"net/url"
 	"strconv"
 	"strings"
@@ -13,9 +14,13 @@ import (
 
 // parseNodeURLs reads lists like "http://user:pw@host1:4001,host2:4001". An element without
 // a scheme takes the one before it. Errors do not repeat the addresses, which may hold a password.
-func parseNodeURLs(urls []string) ([]*url.URL, error) {
+//
+// If no scheme precedes an element, it gets http, unless that would send credentials to another host unencrypted.
+// hasAuth says that an option supplies credentials.
+func parseNodeURLs(urls []string, hasAuth bool) ([]*url.URL, error) {
 	var parsed []*url.URL
-	scheme := "http://"
+	scheme := ""
+	firstAssumed := 0 // the number of the first URL of another host for which http is assumed
 	for _, list := range urls {
 		for i, s := range strings.Split(list, ",") {
 			if s = strings.TrimSpace(s); s == "" {
@@ -29,20 +34,32 @@ func parseNodeURLs(urls []string) ([]*url.URL, error) {
 			} else if i > 0 && strings.Contains(s, "@") {
 				return nil, invalid("has an @ after a comma; put credentials only in the first URL of a list, and write a comma in them as %2C")
 			} else {
-				s = scheme + s
+				s = cmp.Or(scheme, "http://") + s
 			}
 			u, err := parseNodeURL(s)
 			if err != nil {
 				return nil, invalid(err.Error())
 			}
 			parsed = append(parsed, u)
+			hasAuth = hasAuth || u.User != nil
+			if scheme == "" && !isLoopback(u.Hostname()) {
+				firstAssumed = cmp.Or(firstAssumed, len(parsed))
+			}
 		}
 	}
 	if len(parsed) == 0 {
 		return nil, &engine.InvalidError{Field: "node URL", Reason: "is missing"}
 	}
+	if hasAuth && firstAssumed > 0 {
+		return nil, &engine.InvalidError{
+			Field:  fmt.Sprintf("node URL %d", firstAssumed),
+			Reason: "needs a scheme, because it gets credentials; begin it with https://, or with http:// to send them unencrypted",
+		}
+	}
 	return parsed, nil
 }
+
+func isLoopback(host string) bool { return host == "localhost" || net.ParseIP(host).IsLoopback() }
 
 // parseNodeURL parses the address of a node. Its errors do not repeat it.
 func parseNodeURL(raw string) (*url.URL, error) {

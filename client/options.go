@@ -22,7 +22,6 @@ type options struct {
 	hasAuth            bool
 	configuredOnly     bool
 	tuneNodes          bool
-	strongReads        bool
 
 	tls    *tls.Config
 	dial   dialFunc
@@ -77,21 +76,6 @@ func WithConfiguredNodesOnly() Option {
 	return func(o *options) { o.configuredOnly = true }
 }
 
-// WithStrongReads sends every [engine.Linearizable] read, including the store's loads, through the Raft log. rqlite calls
-// this the consistency level "strong". Such a read is never stale, even if the leader was paused or is behind a load
-// balancer. Weak and stale reads are not affected. "What a read sees" in docs/rqlite.md compares this with the default.
-//
-// Without the option, a leader that resumes from a pause can take old responses from its followers as proof of leadership.
-// The client's check for that is unreliable if you lower rqlite's election timeouts to 500 ms or less.
-//
-// With the option, each read costs about as much as a write. If the nodes' disks are full, it also fails like a write,
-// and costs the cluster its leader. Every node runs the query, and applies no write until it has finished. The nodes
-// therefore cancel a query after half of [WithAttemptTimeout], which is 5 s by default. Run slow queries at the level
-// [engine.Weak].
-func WithStrongReads() Option {
-	return func(o *options) { o.strongReads = true }
-}
-
 // WithNodeTuning changes two SQLite settings on every rqlite node to save CPU time. Writes use a
 // page cache of 64 MiB instead of 2 MiB, and temporary data is kept in memory instead of files.
 // Durability and consistency are not affected.
@@ -131,6 +115,7 @@ func WithLogger(l *slog.Logger) Option {
 // WithMaxConns limits the number of connections to each node. The default is 32. Connections are reused, and when all are
 // busy, a request waits for one until its context ends. The asynchronous store needs only a few. Raise the limit if many
 // goroutines use the engine or the synchronous store directly. Lease renewals overtake the other calls that are waiting.
+// Reads whose callers have left keep at most a quarter of the connections.
 func WithMaxConns(n int) Option {
 	return func(o *options) { o.maxConns = n }
 }
@@ -143,6 +128,8 @@ func WithMaxConns(n int) Option {
 //
 // A write that times out has an unknown outcome, and the server may still be working on it, so a short timeout adds load to a
 // slow cluster. Failover does not wait for this timeout, except behind a load balancer.
+//
+// The nodes cancel a query that runs in the Raft log after half of this time. [Engine.Query] says when a query does.
 func WithAttemptTimeout(d time.Duration) Option {
 	return func(o *options) { o.attemptTimeout = d }
 }
@@ -178,7 +165,7 @@ func WithConnectInterval(d time.Duration) Option {
 // [Engine.Query], per second, with bursts of up to burst calls. A call waits for its turn until its
 // context ends. By default there is no limit.
 //
-// One call may contain many commits. Retries, confirmations of reads, the search for a leader and [Engine.Ping] are not
+// One call may contain many commits. Retries, the proofs of reads, the search for a leader and [Engine.Ping] are not
 // counted. A fleet's polls and lease renewals are counted, so leave room for them. With a limit, a worker polls less often:
 // it finds the events of other processes within 0.5 s instead of 0.15 s.
 //

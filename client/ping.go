@@ -13,8 +13,6 @@ const pingTimeout = 1500 * time.Millisecond
 // It takes at most 1.5 s. Its error matches [engine.ErrUnavailable], [engine.ErrUnauthorized],
 // [engine.ErrInsecure], [engine.ErrProtocol] or [engine.ErrClosed]. If nodes respond but none
 // leads, the error also matches [engine.ErrNoLeader].
-//
-// With [WithStrongReads], each Ping adds an entry to the Raft log, and can fail with [engine.ErrFull].
 func (e *Engine) Ping(ctx context.Context) error {
 	return e.c.ping(ctx, "ping", pingTimeout)
 }
@@ -36,7 +34,7 @@ func (c *cluster) ping(ctx context.Context, op string, limit time.Duration) erro
 func newEmptyRead(op string) *call {
 	cl := &call{
 		op: op, method: http.MethodPost, path: "/db/query", query: "redirect",
-		isLinearizable: true, sendsDeadline: true, skipsRateLimit: true, readsNoData: true, body: newBuffer(),
+		isLinearizable: true, sendsDeadline: true, skipsRateLimit: true, skipsProof: true, isBrief: true, body: newBuffer(),
 	}
 	cl.body.b = append(cl.body.b, trivialQuery...)
 	cl.decode = func(body []byte, _ version) *failure {

@@ -156,7 +156,7 @@ func (p *pool) connect(ctx context.Context, network, addr string) (*conn, error)
 		return nil, &dialError{err: engine.ErrClosed}
 	}
 	p.open[c] = struct{}{}
-	p.stats.connections.Add(1)
+	c.serial = p.stats.connections.Add(1)
 	p.stats.open.Add(1)
 	return c, nil
 }
@@ -201,7 +201,8 @@ func (p *pool) close() {
 // conn is a network connection that tracks its writes, so that [sendTracker] can tell whether a request was sent.
 type conn struct {
 	net.Conn
-	pool *pool
+	pool   *pool
+	serial uint64 // 1 for the first connection that the pool has opened, and so on
 
 	checkedAddr string // set by markChecked; guarded by pool.mu
 

@@ -29,7 +29,7 @@ func (c *cluster) probe(ctx context.Context, n *node, method, path, query string
 		cl.body.b = append(cl.body.b, body...)
 		defer cl.body.release()
 	}
-	return c.roundTrip(ctx, n, cl)
+	return c.roundTrip(ctx, n, cl, readWay{})
 }
 
 // probeLeader returns nil if n serves a query that only the leader serves. A gateway does so by forwarding it.

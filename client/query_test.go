@@ -175,12 +175,12 @@ func TestQueriesOnSimulatedCluster(t *testing.T) {
 }
 
 func TestQueriesOnRealCluster(t *testing.T) {
-	for name, opt := range map[string]client.Option{"default": nil, "strong": client.WithStrongReads()} {
-		t.Run(name, func(t *testing.T) {
-			_, e := realCluster(t, opt)
-			compareQueries(t, e)
-		})
-	}
+	_, e := realCluster(t)
+	compareQueries(t, e)
+	t.Run("in the log", func(t *testing.T) {
+		c, _ := realCluster(t)
+		compareQueries(t, openBehindProxy(t, c))
+	})
 }
 
 // SQLite stops reading at a NUL, so these texts are empty for it.

@@ -7,6 +7,7 @@ import (
 	"testing"
 	"testing/synctest"
 	"time"
+	"unsafe"
 
 	"github.com/quorate/quorate/internal/base/enginectx"
 	"github.com/quorate/quorate/internal/base/faketime"
@@ -17,7 +18,7 @@ import (
 func TestRateLimitHoldsAfterIdling(t *testing.T) {
 	faketime.Test(t, func(t *testing.T) {
 		const rate, burst = 10, 5
-		l := newRateLimit(rate, burst)
+		l := newRateLimit(rate, burst, time.Now)
 		for range 3 {
 			<-time.After(5 * time.Second)
 			began := time.Now()
@@ -57,7 +58,7 @@ func TestRateLimitHoldsAfterIdling(t *testing.T) {
 // OP-05.
 func TestRateLimitCanBeCancelled(t *testing.T) {
 	faketime.Test(t, func(t *testing.T) {
-		l := newRateLimit(1.0/60, 1)
+		l := newRateLimit(1.0/60, 1, time.Now)
 		if err := l.wait(t.Context(), nil); err != nil {
 			t.Fatal(err)
 		}
@@ -100,7 +101,7 @@ func TestRateLimitCanBeCancelled(t *testing.T) {
 // A permit that was not taken in time does not add to the burst.
 func TestRateLimitBanksNoMoreThanTheBurst(t *testing.T) {
 	faketime.Test(t, func(t *testing.T) {
-		l := newRateLimit(1, 2)
+		l := newRateLimit(1, 2, time.Now)
 		for range 2 {
 			if err := l.wait(t.Context(), nil); err != nil {
 				t.Fatal(err)
@@ -134,7 +135,7 @@ func TestRenewalsAndOtherCallsDoNotWaitForEachOthersBacklog(t *testing.T) {
 	faketime.Test(t, func(t *testing.T) {
 		other, renewal := t.Context(), enginectx.Renewal.Mark(t.Context())
 		for _, kinds := range []struct{ backlog, latecomer context.Context }{{other, renewal}, {renewal, other}} {
-			l := newRateLimit(1, 1)
+			l := newRateLimit(1, 1, time.Now)
 			wait := func(ctx context.Context) {
 				if err := l.wait(ctx, nil); err != nil {
 					t.Error(err)
@@ -156,4 +157,26 @@ func TestRenewalsAndOtherCallsDoNotWaitForEachOthersBacklog(t *testing.T) {
 			}
 		}
 	})
+}
+
+// setBack returns t as it would be after the system's clock has been set back: with the same monotonic reading. Package time
+// has no way to do that. It keeps the seconds of the wall clock above the 30 bits of the nanoseconds, in its first word.
+func setBack(t time.Time, seconds uint64) time.Time {
+	*(*uint64)(unsafe.Pointer(&t)) -= seconds << 30
+	return t
+}
+
+func TestRateLimitIgnoresAClockThatIsSetBack(t *testing.T) {
+	if now := time.Now(); setBack(now, 60).Unix() != now.Unix()-60 || !setBack(now, 60).Equal(now) {
+		t.Fatal("setBack does not fit this release of Go")
+	}
+	var seconds uint64
+	l := newRateLimit(1000, 1, func() time.Time { return setBack(time.Now(), seconds) })
+	ctx, cancel := context.WithTimeout(t.Context(), 20*time.Second)
+	defer cancel()
+	for _, seconds = range []uint64{0, 3600, 3600} {
+		if err := l.wait(ctx, nil); err != nil {
+			t.Fatalf("with the clock %d s back: %v", seconds, err)
+		}
+	}
 }

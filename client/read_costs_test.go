@@ -12,7 +12,6 @@ func TestOptionsDeclareTheirReadCosts(t *testing.T) {
 	inBubble(t, func(t *testing.T, c *rqlitetest.Cluster, _ *client.Engine) {
 		for want, option := range map[nature.ReadCosts]client.Option{
 			{}:                     nil,
-			{BlockWrites: true}:    client.WithStrongReads(),
 			{AreRateLimited: true}: client.WithRateLimit(50, 10),
 		} {
 			if got := nature.ReadCostsOf(open(t, c, option)); got != want {

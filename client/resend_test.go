@@ -12,6 +12,7 @@ import (
 
 	"github.com/quorate/quorate/client"
 	"github.com/quorate/quorate/client/rqlitetest"
+	"github.com/quorate/quorate/internal/base/enginectx"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -109,7 +110,7 @@ func TestReadAfterAChangeOfMembers(t *testing.T) {
 	inBubble(t, func(t *testing.T, c *rqlitetest.Cluster, e *client.Engine) {
 		linearizable := rqlitetest.Match{Kind: rqlitetest.KindQuery, If: func(r *rqlitetest.Request) bool { return strings.Contains(r.Query, "level=linearizable") }}
 		fault := c.Inject(linearizable, rqlitetest.ErrorUnapplied("index 5: timeout waiting for fsm"))
-		res, err := e.Query(within(t, 10*time.Second), engine.Linearizable, selectOne)
+		res, err := e.Query(enginectx.Poll.Mark(within(t, 10*time.Second)), engine.Linearizable, selectOne)
 		if err != nil || res[0].Row(0)[0] != engine.Int(1) || fault.Hits() != 1 {
 			t.Errorf("%v, after %d requests that waited in vain", err, fault.Hits())
 		}

@@ -22,6 +22,16 @@ func (s semaphore) acquire(ctx context.Context, closed <-chan struct{}) error {
 	}
 }
 
+// tryAcquire takes a slot if one is free.
+func (s semaphore) tryAcquire() bool {
+	select {
+	case s <- struct{}{}:
+		return true
+	default:
+		return false
+	}
+}
+
 func (s semaphore) release() { <-s }
 
 // callQueues separates lease renewals from other calls in front of a scarce resource. Only the head of each queue waits

@@ -5,7 +5,7 @@ import "sync/atomic"
 // Stats is a snapshot of an engine's counters since it was opened.
 type Stats struct {
 	// Requests is the number of HTTP requests sent for callers. It includes retries, and the extra
-	// requests which check that the node that answered a read is still the leader.
+	// request with which a linearizable read proves that its node is still the leader.
 	Requests uint64
 	// Probes is the number of HTTP requests sent to find the leader, and to list and check the nodes.
 	Probes uint64

@@ -37,24 +37,30 @@ func (c *cluster) vet(n *node) bool {
 		n.isMember.Store(true)
 		return true
 	}
+	isShared, isKnown := c.sharesLog(n, reference, last)
+	switch {
+	case isShared:
+		n.isMember.Store(true)
+	case isKnown && !n.isForeign.Swap(true):
+		c.log.Warn("rqlite node advertises an address at which another cluster listens, so it is not used", "address", n.String())
+	}
+	return isShared
+}
+
+// sharesLog reports whether n has the same Raft log as reference, which has just returned the index last. That is not known
+// if a probe fails, or if a node returns no index, as in the midst of an upgrade.
+func (c *cluster) sharesLog(n, reference *node, last uint64) (isShared, isKnown bool) {
 	for _, asked := range []*node{n, reference, n} {
 		index, f := c.logIndex(asked)
-		if f != nil {
-			return false
-		}
-		if index == 0 { // The cluster may be in the midst of an upgrade, so a later attempt decides.
-			return false
+		if f != nil || index == 0 {
+			return false, false
 		}
 		if index <= last {
-			if !n.isForeign.Swap(true) {
-				c.log.Warn("rqlite node advertises an address at which another cluster listens, so it is not used", "address", n.String())
-			}
-			return false
+			return false, true
 		}
 		last = index
 	}
-	n.isMember.Store(true)
-	return true
+	return true, true
 }
 
 // referenceNode returns the first of our nodes that answers a strong read, and the read's index.

@@ -5,7 +5,9 @@ import (
 	"errors"
 	"time"
 
+	"github.com/quorate/quorate/internal/base/enginectx"
 	"github.com/quorate/quorate/internal/base/failure"
+	"github.com/quorate/quorate/internal/base/nature"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -95,13 +97,26 @@ func (s *Store) fetchLarge(ctx context.Context, deadline time.Time, reads []*Rea
 
 // fetchQuery sends the statements of reads.
 type fetchQuery struct {
-	run       func([]engine.Statement) ([]engine.Result, error)
-	withholds bool // the response may leave out the data of large executions
+	run        func([]engine.Statement) ([]engine.Result, error)
+	withholds  bool // the response may leave out the data of large executions
+	mayBeStale bool // an old version in the response is no sign of a rollback
+}
+
+// maxBriefReads is the largest batch of reads that costs all nodes of rqlite less than a second request costs the leader.
+const maxBriefReads = 16
+
+// briefIfFew returns the context for a query that finds this many rows by their keys.
+func (s *Store) briefIfFew(ctx context.Context, rowCount int) context.Context {
+	if nature.IsReplicated(s.traits) && rowCount <= maxBriefReads {
+		return enginectx.Brief.Mark(ctx)
+	}
+	return ctx
 }
 
 // smallRowsQuery returns a query for the given number of executions. On rqlite it leaves out the data of large ones.
 func (s *Store) smallRowsQuery(ctx context.Context, rowCount int) fetchQuery {
-	return fetchQuery{withholds: s.large != nil, run: func(stmts []engine.Statement) ([]engine.Result, error) {
+	ctx = s.briefIfFew(ctx, rowCount)
+	return fetchQuery{withholds: s.large != nil, mayBeStale: enginectx.Poll.In(ctx), run: func(stmts []engine.Statement) ([]engine.Result, error) {
 		return s.querySmall(ctx, executionData, rowCount, stmts)
 	}}
 }

@@ -16,7 +16,7 @@ func (s *Store) fetchOnce(reads []*Read, q fetchQuery, report func(i int, err er
 	if len(reads) == 0 {
 		return nil
 	}
-	request := s.newFetchRequest(reads)
+	request := s.newFetchRequest(reads, q.mayBeStale)
 	results, err := q.run(request.statements(&s.traits))
 	if err == nil {
 		err = request.decodeResults(results)
@@ -74,14 +74,14 @@ type fetchRequest struct {
 }
 
 // newFetchRequest clears any earlier results of the reads, and collects their parameters.
-func (s *Store) newFetchRequest(reads []*Read) fetchRequest {
+func (s *Store) newFetchRequest(reads []*Read, mayBeStale bool) fetchRequest {
 	f := fetchRequest{reads: reads, loadsByID: make([]int, 0, len(reads))}
 	f.byKind[readLoad].Text = plan.Load[s.traits.Dialect]
 	f.byKind[readLoadForEvent].Text = plan.LoadForEvent[s.traits.Dialect]
 	f.byKind[readIsProcessed].Text = plan.IsProcessed
 	for i, r := range reads {
 		*r = Read{kind: r.kind, id: r.id, event: r.event}
-		if r.kind != readIsProcessed {
+		if r.kind != readIsProcessed && !mayBeStale {
 			r.knownBefore = s.versions.lookup(r.id)
 		}
 		if r.kind == readLoad {

@@ -120,7 +120,7 @@ func (s *Store) readBack(ctx context.Context, ids []string) (versionRows, error)
 		r.Args = append(r.Args, engine.Text(id))
 		known[id] = s.versions.lookup(id)
 	}
-	results, err := s.query(ctx, engine.Linearizable, r.Emit(nil, &s.traits))
+	results, err := s.query(s.briefIfFew(ctx, len(ids)), engine.Linearizable, r.Emit(nil, &s.traits))
 	if err != nil {
 		return nil, err
 	}

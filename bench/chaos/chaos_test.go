@@ -61,6 +61,29 @@ func testChaos(t *testing.T, server rqlitetest.Option) {
 	}
 }
 
+// misledLeaders is a cluster whose only fault is a leader that takes old acknowledgements for new ones.
+type misledLeaders struct{ *simulated }
+
+func (s misledLeaders) lanes() []lane {
+	return []lane{func(ctx context.Context, _ *rand.Rand) fault {
+		if n, err := s.WaitLeader(ctx); err == nil {
+			s.replaceUnnoticed(n, s.election)
+			retry.Sleep(ctx, s.election)
+		}
+		return fault{what: "leader misled"}
+	}}
+}
+
+func TestLoadsAreLinearizableDespiteOldAcknowledgements(t *testing.T) {
+	cfg := short(t)
+	cfg.Duration, cfg.faultEvery, cfg.processes = 4*time.Second, 100*time.Millisecond, cfg.callers
+	report, text := runChaos(t, cfg, func(c *simulated) cluster { return misledLeaders{c} })
+	report.Require(50, "loads: acknowledged")
+	if wrong := report.Violations(); len(wrong) > 0 {
+		t.Errorf("violated: %q\n%s", wrong, text)
+	}
+}
+
 // saboteur is a cluster with a lane that changes the database behind everybody's
 // back, once.
 type saboteur struct {

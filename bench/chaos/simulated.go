@@ -64,6 +64,7 @@ func (s *simulated) failNode(ctx context.Context, rng *rand.Rand) fault {
 		{"leader stopped", n.Stop, n.Restart},
 		{"leader paused", n.Pause, n.Resume},
 		{"leader paused, stale after", n.Pause, func() { n.ResumeStale(s.election / 2) }},
+		{"leader replaced, and misled by old acknowledgements", func() { s.replaceUnnoticed(n, hold) }, nil},
 		{"leader cut off", n.Isolate, n.Rejoin},
 		{"election gap", func() { s.LoseLeader(hold) }, nil},
 		{"leadership moved", func() { s.Elect(rng.IntN(s.Len())) }, nil},
@@ -80,6 +81,17 @@ func (s *simulated) failNode(ctx context.Context, rng *rand.Rand) fault {
 		k.end()
 	}
 	return fault{what: k.kind}
+}
+
+// replaceUnnoticed elects another node, while the leader n continues to serve reads from its old state for a time.
+func (s *simulated) replaceUnnoticed(n *rqlitetest.Node, unnoticed time.Duration) {
+	n.Pause()
+	for i := range s.Len() {
+		if s.Elect(i) {
+			break
+		}
+	}
+	n.ResumeStale(unnoticed)
 }
 
 // failRequests makes a few requests fail.

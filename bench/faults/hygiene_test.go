@@ -66,22 +66,24 @@ func TestLoadsNeverGoBack(t *testing.T) {
 	})
 }
 
-// CL-16: no default uses the level strong.
-func TestNoReadIsStrong(t *testing.T) {
+// CL-16: a query that may be slow does not run in the Raft log, where writes would wait for it.
+func TestNoListIsStrong(t *testing.T) {
 	inBubble(t, func(t *testing.T, w *world) {
 		w.create(t, "a")
-		for range 200 {
-			w.load(t, "a")
-			await(t, w.s.List(t.Context(), store.ListQuery{}))
-		}
-		reads := w.c.LogOf(rqlitetest.KindQuery)
-		if len(reads) < 400 {
-			t.Errorf("%d reads", len(reads))
-		}
-		for _, r := range reads {
-			if strings.Contains(r.Query, "strong") {
-				t.Fatalf("a read with %s", r.Query)
+		w.c.ResetLog()
+		await(t, w.s.List(t.Context(), store.ListQuery{}))
+		lists := 0
+		for _, r := range w.c.LogOf(rqlitetest.KindQuery) {
+			if !strings.Contains(string(r.Body), "executions") {
+				continue
 			}
+			lists++
+			if strings.Contains(r.Query, "strong") {
+				t.Errorf("a list with %s", r.Query)
+			}
+		}
+		if lists == 0 {
+			t.Error("no list was sent")
 		}
 	})
 }

@@ -86,8 +86,8 @@
 // # Guarantees
 //
 // Commits are atomic and totally ordered under every fault, because a node checks that it is the leader and applies a
-// write in one step. Reads at the levels linearizable and strong see all earlier commits. The real server is weaker in
-// one case: a leader that resumes after a pause can serve a linearizable read from its old state.
+// write in one step. Reads at the level strong see all earlier commits. So do linearizable reads, except after
+// [Node.ResumeStale], which plays a fault of the real server.
 //
 // Reads at the levels weak and none see the serving node's own state. All nodes normally read the same database. A node
 // gets its own copy at the next write if it is lagging, frozen or isolated, or if it was paused while it was the

@@ -12,14 +12,10 @@ import (
 	"sync"
 	"sync/atomic"
 	"time"
-
-	"github.com/quorate/quorate/internal/base/hidden"
 )
 
 // Node is one node of a [Cluster]. All methods are safe for concurrent use.
 type Node struct {
-	countsOldAcks
-
 	cluster  *Cluster
 	number   int
 	id       string
@@ -45,7 +41,6 @@ type Node struct {
 	paused     bool
 	isolated   bool
 	stale      bool          // was replaced as leader and has not noticed
-	hasOldAcks bool          // while stale: see countsOldAcks
 	stopped    chan struct{} // closed while the node is down
 	leads      bool          // takes itself for the leader
 	view       *Node         // the leader it knows of
@@ -54,11 +49,6 @@ type Node struct {
 	contact    time.Time // when it last heard of the leader; zero while in touch
 	copy       *replica  // nil while it is up to date
 }
-
-// countsOldAcks is a switch for the tests of this module, which reach it with [hidden.Of]. It adds a fault of the real
-// server to [Node.ResumeStale]: the node takes acknowledgements from before its pause as proof that it still leads. So it
-// serves linearizable reads from its old state, if they arrive before it has answered the first of them.
-type countsOldAcks = hidden.Field[atomic.Bool]
 
 type credentials struct {
 	on             bool
@@ -178,8 +168,9 @@ func (n *Node) Pause() {
 func (n *Node) Resume() { n.ResumeStale(0) }
 
 // ResumeStale is like [Node.Resume], except that a replaced leader still considers itself the leader for the duration
-// window. During that time, it serves weak reads from the state that it had when it was paused, and fails writes with
-// "leadership lost while committing log".
+// window. During that time, it serves weak reads from the state that it had when it was paused. It does the same with
+// linearizable reads, as a real node can that takes acknowledgements from before its pause for new ones. Strong reads
+// fail, and so do writes, with "leadership lost while committing log".
 func (n *Node) ResumeStale(window time.Duration) {
 	c := n.cluster
 	c.mu.Lock()
@@ -190,7 +181,6 @@ func (n *Node) ResumeStale(window time.Duration) {
 	n.paused = false
 	if n.leads && c.leader != n && window > 0 {
 		n.stale = true
-		n.hasOldAcks = hidden.Of(&n.countsOldAcks).Load()
 		stopped := n.stopped
 		time.AfterFunc(window, func() {
 			c.mu.Lock()

@@ -80,7 +80,6 @@ func (n *Node) serveQuery(op *operation) outcome {
 	}
 	term, leads := n.leadership()
 	if lvl == levelLinearizable && n.isConfirmedByOldAcks() {
-		defer n.consumeOldAcks()
 		return n.read(op, levelWeak)
 	}
 	if lvl == levelLinearizable {
@@ -195,13 +194,7 @@ func (n *Node) confirm(op *operation, term uint64, leads bool) (strong bool, err
 func (n *Node) isConfirmedByOldAcks() bool {
 	n.cluster.mu.Lock()
 	defer n.cluster.mu.Unlock()
-	return n.stale && n.hasOldAcks && n.strongTerm == n.term
-}
-
-func (n *Node) consumeOldAcks() {
-	n.cluster.mu.Lock()
-	defer n.cluster.mu.Unlock()
-	n.hasOldAcks = false
+	return n.stale && n.strongTerm == n.term
 }
 
 // read serves a read from the node's own state.

@@ -5,6 +5,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/quorate/quorate/internal/base/enginectx"
 	"github.com/quorate/quorate/internal/base/retry"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -18,8 +19,9 @@ type looks struct {
 
 // looking is a request that others may still join.
 type looking struct {
-	stmts []engine.Statement
-	done  chan struct{}
+	stmts  []engine.Statement
+	isPoll bool // all who have joined are polling: see [enginectx.Poll]
+	done   chan struct{}
 	answer
 	processes liveness
 }
@@ -32,13 +34,14 @@ func (p *Provider) lookTogether(ctx context.Context, stmts []engine.Statement) (
 	p.looks.mu.Lock()
 	l := p.looks.next
 	if l == nil {
-		l = &looking{done: make(chan struct{})}
+		l = &looking{isPoll: true, done: make(chan struct{})}
 		if !p.spawn(func(ctx context.Context) { p.leave(ctx, l) }) {
 			p.looks.mu.Unlock()
 			return nil, nil, unsent(ErrClosed)
 		}
 		p.looks.next = l
 	}
+	l.isPoll = l.isPoll && enginectx.Poll.In(ctx)
 	from := len(l.stmts)
 	l.stmts = append(l.stmts, stmts...)
 	p.looks.mu.Unlock()
@@ -60,5 +63,8 @@ func (p *Provider) leave(ctx context.Context, l *looking) {
 	p.looks.mu.Lock()
 	p.looks.next = nil
 	p.looks.mu.Unlock()
+	if l.isPoll {
+		ctx = enginectx.Poll.Mark(ctx)
+	}
 	l.results, l.err = p.reads.do(ctx, "", "", l.stmts)
 }

@@ -6,6 +6,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/quorate/quorate/internal/base/enginectx"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -130,7 +131,8 @@ func (w *slotWatch) probe(ctx context.Context, waiters []*slotWaiter) (epoch int
 			}
 		}
 	}
-	res, processes, err := w.p.lookTogether(ctx, stmts)
+	// A stale probe only causes a needless round, or delays one by an interval.
+	res, processes, err := w.p.lookTogether(enginectx.Poll.Mark(ctx), stmts)
 	if err != nil {
 		return 0, false // the rounds report it
 	}

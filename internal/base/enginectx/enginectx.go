@@ -51,6 +51,14 @@ const (
 	// EmptyLog makes the SQLite engine empty its write-ahead log before a write, which may have no statements. The log
 	// holds earlier versions of rows, also of erased ones.
 	EmptyLog
+
+	// Poll marks a linearizable query that is repeated anyway, and whose caller comes to no harm if a leader that has
+	// just been replaced serves it. The rqlite engine then saves the entry of the Raft log that would rule that out.
+	Poll
+
+	// Brief marks a query that finds a few rows by their keys. The rqlite engine may run it in the Raft log, which
+	// saves a round trip to the leader, but makes writes wait for it.
+	Brief
 )
 
 // ErrRationed is the cause of the refusal of a [Dispensable] query.

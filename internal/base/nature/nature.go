@@ -30,8 +30,6 @@ func MayHaveStandby(t engine.Traits) bool { return t.Dialect == engine.PostgreSQ
 
 // ReadCosts describes the ways in which an engine's reads compete with its writes.
 type ReadCosts struct {
-	// BlockWrites is set if writes wait while a query runs, as they do behind reads in a Raft log.
-	BlockWrites bool
 	// AreRateLimited is set if reads and writes share a limit on requests per second.
 	AreRateLimited bool
 }

@@ -7,6 +7,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/quorate/quorate/internal/base/enginectx"
 	"github.com/quorate/quorate/internal/base/retry"
 	"github.com/quorate/quorate/internal/sql/plan"
 	"github.com/quorate/quorate/internal/sql/query"
@@ -171,8 +172,8 @@ func (s *Sweeper) sweepSome(ctx context.Context, db DB, most int) error {
 			}
 			looks = append(looks, e.look(db, s.at[i], ends[i], 1))
 		}
-		// Most often there is nothing, which one request finds out.
-		found, err := db.Query(ctx, looks)
+		// Most often there is nothing, which one request finds out. A stale result only leaves rows to the next sweep.
+		found, err := db.Query(enginectx.Poll.Mark(ctx), looks)
 		if err != nil {
 			return fmt.Errorf("look for expired rows: %w", err)
 		}

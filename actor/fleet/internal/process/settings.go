@@ -8,6 +8,7 @@ import (
 	"github.com/quorate/quorate/actor"
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/actor/fleet/internal/report/overtime"
+	"github.com/quorate/quorate/internal/base/enginectx"
 	"github.com/quorate/quorate/store"
 )
 
@@ -18,8 +19,19 @@ type setting struct {
 
 // Paused returns the definitions that are paused.
 func (p *Process) Paused(ctx context.Context) ([]string, error) {
+	return pausedIn(p.Store.Load(ctx, record.SettingsID).Await(ctx))
+}
+
+// StillPaused reports whether the paused definitions seem to be the known ones. On rqlite it costs less than
+// [Process.Paused], because its read may be stale.
+func (p *Process) StillPaused(ctx context.Context, known []string) bool {
+	paused, err := pausedIn(p.Store.Sync().Load(enginectx.Poll.Mark(ctx), record.SettingsID))
+	return err == nil && slices.Equal(paused, known)
+}
+
+// pausedIn returns the paused definitions from the result of loading the settings.
+func pausedIn(x *store.Execution, err error) ([]string, error) {
 	var s setting
-	x, err := p.Store.Load(ctx, record.SettingsID).Await(ctx)
 	if err == nil {
 		err = x.Context.Decode(&s)
 	} else if errors.Is(err, store.ErrNotFound) {

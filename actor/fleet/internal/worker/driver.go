@@ -89,6 +89,7 @@ func (w *worker) coreConfig() sched.Config {
 	cfg.MinHandlers = sched.HandlersPerCore * runtime.GOMAXPROCS(0)
 	// If write transactions run concurrently, the feed must expect rows to become visible out of order.
 	cfg.Feed.Concurrent = nature.Interleaves(w.process.Store.Sync().Traits())
+	cfg.Feed.IsReplicated = nature.IsReplicated(w.process.Store.Sync().Traits())
 	return cfg
 }
 

@@ -9,6 +9,7 @@ import (
 	"github.com/quorate/quorate/actor"
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/actor/fleet/internal/tables"
+	"github.com/quorate/quorate/internal/base/enginectx"
 	"github.com/quorate/quorate/internal/base/retry"
 )
 
@@ -67,7 +68,8 @@ func (w *worker) wakeChanged(ctx context.Context) (removed int, err error) {
 	ctx, cancel := context.WithTimeout(ctx, w.process.Store.Sync().TimeLimit())
 	defer cancel()
 	labels := tables.Labels{Store: w.process.Store.Sync()}
-	changed, err := labels.Changed(ctx, slices.Collect(maps.Keys(w.definitions)), changedPageSize)
+	// A stale page only causes a needless wake event, or leaves a label for the next round.
+	changed, err := labels.Changed(enginectx.Poll.Mark(ctx), slices.Collect(maps.Keys(w.definitions)), changedPageSize)
 	if len(changed) == 0 {
 		return 0, err
 	}

@@ -54,11 +54,15 @@ func (w *worker) serveUnlessPaused(ctx context.Context, serve func(context.Conte
 	})
 }
 
-// pollPaused calls apply with the names of the paused definitions, at once and then at intervals, until ctx ends. If a
+// pollPaused calls apply with the names of the paused definitions, at once and then after each change, until ctx ends. If a
 // read fails, it logs that and skips the call.
 func (w *worker) pollPaused(ctx context.Context, apply func(paused []string)) {
 	var wait time.Duration // the first read does not wait
+	var applied []string
 	for retry.Sleep(ctx, wait) {
+		if hasApplied := wait == pausePollInterval; hasApplied && w.process.StillPaused(ctx, applied) {
+			continue
+		}
 		paused, err := w.process.Paused(ctx)
 		if err != nil {
 			wait = max(wait, time.Second) // wait is still 0 if no read has succeeded yet
@@ -68,6 +72,7 @@ func (w *worker) pollPaused(ctx context.Context, apply func(paused []string)) {
 			continue
 		}
 		wait = pausePollInterval
+		applied = paused
 		apply(paused)
 	}
 }

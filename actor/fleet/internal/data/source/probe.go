@@ -1,6 +1,7 @@
 package source
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"log/slog"
@@ -9,6 +10,7 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet/internal/sched/feed"
 	"github.com/quorate/quorate/actor/fleet/internal/tables"
+	"github.com/quorate/quorate/internal/base/enginectx"
 	"github.com/quorate/quorate/store"
 )
 
@@ -59,13 +61,17 @@ func (s *Prober) Probe(q feed.ProbeQuery) (*feed.Probe, error) {
 
 // Poll reads a page, behind a probe if there is a question. Most of the time that takes one request.
 func (s *Prober) Poll(question *feed.ProbeQuery, q store.InboxQuery) (page feed.Page, err error) {
+	ctx := s.ctx
 	var asked *tables.Probe
 	if question != nil {
+		if question.MayBeStale {
+			ctx = enginectx.Poll.Mark(ctx)
+		}
 		if asked, err = s.prepare(*question); err != nil {
 			return feed.Page{}, s.failed(err)
 		}
 	}
-	polled, err := s.readPage(asked, q)
+	polled, err := s.readPage(ctx, asked, q)
 	if errors.Is(err, store.ErrTooLarge) && q.Limit > 1 { // The engine's limit for a response is below that of a page.
 		q.Limit /= 2
 		return s.Poll(question, q)
@@ -89,13 +95,13 @@ func (s *Prober) Poll(question *feed.ProbeQuery, q store.InboxQuery) (page feed.
 
 // readPage adapts the size of pages to the link. A page that is too large for a slow one would time out for ever, so
 // pages then begin again with one row, and double while they are quick.
-func (s *Prober) readPage(asked *tables.Probe, q store.InboxQuery) (tables.Polled, error) {
+func (s *Prober) readPage(ctx context.Context, asked *tables.Probe, q store.InboxQuery) (tables.Polled, error) {
 	wanted := q.Limit
 	if s.pageRows > 0 {
 		q.Limit = min(wanted, s.pageRows)
 	}
 	began := time.Now()
-	polled, err := s.table().Poll(s.ctx, asked, q)
+	polled, err := s.table().Poll(ctx, asked, q)
 	took, limit := time.Since(began), s.store.Sync().TimeLimit()
 	wasCutShort := q.Limit < wanted && len(polled.Entries) == q.Limit
 	switch {

@@ -53,7 +53,7 @@ func (f *Feed) planProbes(now time.Time, r *Read) {
 	r.listsWritersAfter = f.hasSlowWriters()
 	// A backlog's first read needs the highest sequence number for its overdueCursor.
 	needsHighestSeq := !isLive && !r.overdueCursor.isInitialized
-	r.probesBefore = r.isPeek || needsHighestSeq || f.isProbeDue(now)
+	r.probesBefore = r.isPeek || r.mayBeStale || needsHighestSeq || f.isProbeDue(now)
 	isAuditDue := isLive && now.Sub(f.lastAuditAt) >= auditInterval
 	if isAuditDue {
 		r.probesBefore = true

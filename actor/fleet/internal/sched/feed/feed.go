@@ -29,7 +29,7 @@
 //
 // On PostgreSQL, a row can become visible after a row with a higher sequence number, so each poll rereads the rows
 // above a watermark (watermark.go). rqlite sends no notifications, so cheap reads of the highest sequence number show
-// when to poll (glance.go). Any database can be rolled back to an earlier state, which audit.go detects.
+// when to poll, and the polls of an idle process may be stale (glance.go). Any database can be rolled back to an earlier state, which audit.go detects.
 //
 // # Dead rows
 //
@@ -61,6 +61,8 @@ type Config struct {
 	// Concurrent is true if the database runs write transactions concurrently, so that a row can become visible after a
 	// row with a higher sequence number.
 	Concurrent bool
+	// IsReplicated is true if a read that may be stale costs the database less than one that may not.
+	IsReplicated bool
 	// MaxWriterWait is how long an open transaction may hold the watermark back: see watermark.go.
 	MaxWriterWait time.Duration
 	// Priorities holds the priority of each definition.
@@ -345,10 +347,13 @@ func (f *Feed) wasOwnedBeforeRead(s *slot) bool { return s.addedAfterRead < f.re
 // all reads pause for retryInterval.
 func (f *Feed) ReadDone(now time.Time, res *Result) {
 	r := f.inFlight
-	if res.Err != nil {
+	switch {
+	case res.Err != nil:
 		f.retryAt = now.Add(retryInterval)
 		f.suspectRollback() // the failure may be part of a failover
-	} else {
+	case r.mayBeStale && f.hasNews(r, res):
+		f.suspectRollback() // the poll that follows is never stale
+	default:
 		f.applyResult(now, r, res)
 	}
 	f.inFlight = nil

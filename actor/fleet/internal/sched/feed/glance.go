@@ -44,3 +44,18 @@ func (f *Feed) GlancePause(now time.Time) time.Duration {
 	}
 	return GlanceInterval
 }
+
+// A read that is never stale adds an entry to rqlite's Raft log. The regular polls of an idle process do without that.
+// They count only if they find nothing, and are otherwise repeated.
+
+// isIdle reports whether the next poll may be stale, because nothing has asked for it and it will probably find nothing.
+func (f *Feed) isIdle(now time.Time) bool {
+	isRequested := f.demand != noPoll || f.hasNextPage || f.hasHeldSends() || f.isPollAwaited
+	expectsEvents := f.pollInterval < maxPollInterval || f.expectsWakes(now) || now.Before(f.cappedUntil)
+	return f.IsReplicated && !isRequested && !expectsEvents
+}
+
+// hasNews reports whether the poll r has found anything to act on.
+func (f *Feed) hasNews(r *Read, res *Result) bool {
+	return len(res.rows) > 0 || f.signOfRollback(r, res.probeBefore, res.probeBefore) != ""
+}

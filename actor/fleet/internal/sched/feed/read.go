@@ -49,6 +49,8 @@ type ProbeQuery struct {
 	Writers bool
 	// Spans are the ranges whose rows an audit wants listed in Probe.SpanRows.
 	Spans []Span
+	// MayBeStale lets [Source.Poll] read the probe and its page from an earlier state of the database.
+	MayBeStale bool
 }
 
 // Span selects the first Limit rows that have a sequence number above After and at most Upto, are not parked, and have
@@ -107,6 +109,7 @@ type Read struct {
 	sweep       *sweep
 	express     *expressRead
 	isPeek      bool  // the read consists only of a probe: see pollTiming.busySendingUntil
+	mayBeStale  bool  // the read is a poll of an idle process: see glance.go
 	isFirstPage bool  // the page is the first of its scan's pass
 	highestSeq  int64 // Feed.highestSeq when the read began
 	began       time.Time
@@ -182,7 +185,7 @@ func (r *Read) readRelatedRows(src Source, res *Result) (err error) {
 func (r *Read) readPage(src Source, res *Result) (isServerKnown bool) {
 	var probeQuery *ProbeQuery
 	if r.probesBefore {
-		probeQuery = &ProbeQuery{After: r.query.After, Writers: r.listsWritersBefore, Spans: r.auditSpans}
+		probeQuery = &ProbeQuery{After: r.query.After, Writers: r.listsWritersBefore, Spans: r.auditSpans, MayBeStale: r.mayBeStale}
 	}
 	if r.isPeek {
 		res.probeBefore, res.Err = src.Probe(*probeQuery)

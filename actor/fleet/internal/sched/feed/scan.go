@@ -135,6 +135,10 @@ func (f *Feed) planPoll(now time.Time) *Read {
 	if !r.isFirstPage {
 		return r
 	}
+	if f.isIdle(now) {
+		r.mayBeStale = true // It begins no pass, because it cannot show that all earlier events were delivered.
+		return r
+	}
 	// A busy sender would mostly read its own events back, so it only peeks, unless rows are known to be missing.
 	areRowsMissing := f.demand > pollSoon || f.hasNextPage || f.hasHeldSends()
 	r.isPeek = !areRowsMissing && f.isBusySender(now)

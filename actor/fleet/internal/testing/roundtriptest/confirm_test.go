@@ -20,9 +20,6 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// The rqlite client confirms a read with a second request if the leader has been silent. A busy store and an idle worker
-// hear from the leader so often that they never pay for that.
-
 // wantOneRequestPerRead counts reads and their HTTP requests during work, with the leader at several distances.
 func wantOneRequestPerRead(t *testing.T, work func(*testing.T, *fleet.Fleet)) {
 	testkit.Slow(t)
@@ -59,14 +56,8 @@ func wantOneRequestPerRead(t *testing.T, work func(*testing.T, *fleet.Fleet)) {
 	}
 }
 
-func TestAnIdleWorkerConfirmsNoRead(t *testing.T) {
-	wantOneRequestPerRead(t, func(t *testing.T, f *fleet.Fleet) {
-		harness.Run(t, f)
-		time.Sleep(time.Minute)
-	})
-}
-
-func TestABusyStoreConfirmsNoRead(t *testing.T) {
+// A small load is its own entry of the Raft log, so it needs no barrier before it.
+func TestALoadTakesOneRequest(t *testing.T) {
 	wantOneRequestPerRead(t, func(t *testing.T, f *fleet.Fleet) {
 		ctx, e := t.Context(), store.NewExecution("record")
 		for range 20 {

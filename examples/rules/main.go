@@ -28,29 +28,30 @@ func main() {
 	defer db.Close()
 	ws := must(workspace.New(ctx, db))
 	defer ws.Close()
-	outage := true
-	w := &worker{name: "worker-1", ws: ws, runs: must(rules.New(ctx, ws)), lockOut: func(string) error {
+	now, outage := time.Date(2026, 1, 1, 12, 0, 0, 0, time.UTC), true
+	w := &worker{name: "worker-1", ws: ws, runs: must(rules.New(ctx, ws))}
+	w.now = func() time.Time { return now }
+	w.lockOut = func(context.Context, string) error {
 		if outage {
 			return errors.New("the directory is down")
 		}
 		return nil
-	}}
+	}
 	fail := func(users ...string) {
 		for _, user := range users {
 			must(ws.Append(ctx, logins, must(workspace.NewEntry(loginFailed, failure{user}))))
 		}
 	}
-	noon := time.Date(2026, 1, 1, 12, 0, 0, 0, time.UTC)
 
-	check(w.poll(ctx, noon))
+	check(w.poll(ctx))
 	fail("u1", "u2", "u1", "", "u2", "u1")
-	check(w.poll(ctx, noon))
+	check(w.poll(ctx))
 	show(ctx, w, "At noon")
 
-	outage = false
-	check(w.poll(ctx, noon.Add(time.Hour)))
+	now, outage = now.Add(time.Hour), false
+	check(w.poll(ctx))
 	fail("u2") // the third time, but the first in this hour
-	check(w.poll(ctx, noon.Add(time.Hour)))
+	check(w.poll(ctx))
 	show(ctx, w, "An hour later")
 }
 

@@ -13,7 +13,6 @@ import (
 const (
 	rule        = "lockout"
 	maxFailures = 3
-	maxAttempts = 5
 
 	// Types of events.
 	loginFailed = "login:failed"
@@ -35,15 +34,17 @@ type worker struct {
 	name    string
 	ws      *workspace.Store
 	runs    *rules.Store
-	lockOut func(user string) error // may be called again after a crash
+	now     func() time.Time
+	lockOut func(ctx context.Context, user string) error // may be called again after a crash
 }
 
 // poll does what is due. A service calls it in a loop.
-func (w *worker) poll(ctx context.Context, now time.Time) error {
+func (w *worker) poll(ctx context.Context) error {
 	// The lease only spares the other workers the effort; the transaction makes it correct.
 	mine, err := w.ws.AcquireLease(ctx, logins, "evaluate", w.name, 30*time.Second)
 	if mine {
 		err = w.runs.Transact(ctx, logins, func(ctx context.Context, tx *rules.Tx) error {
+			now := w.now()
 			if err := tick(ctx, tx, now); err != nil {
 				return err
 			}
@@ -53,9 +54,9 @@ func (w *worker) poll(ctx context.Context, now time.Time) error {
 	if err != nil {
 		return err
 	}
-	due, err := w.runs.Due(ctx, now, 10, rules.Policy{Ordered: []string{rule}})
+	due, err := w.runs.Due(ctx, w.now(), 10, rules.Policy{Ordered: []string{rule}})
 	for _, found := range due {
-		err = errors.Join(err, w.execute(ctx, found, now))
+		err = errors.Join(err, w.execute(ctx, found))
 	}
 	return err
 }
@@ -113,37 +114,4 @@ func evaluate(ctx context.Context, tx *rules.Tx, event workspace.Envelope, now t
 	}
 	run := rules.Run{ID: id, Rule: rule, ScopeKey: login.User, FiredSeq: event.Seq, Matched: matched, Status: rules.Pending, NextAttemptAt: now}
 	return errors.Join(tx.SaveRuns(run), tx.Delete(stateKind, login.User))
-}
-
-// execute claims a run, acts outside any transaction, and records the result.
-func (w *worker) execute(ctx context.Context, found rules.Found, now time.Time) error {
-	claimed := found.Run
-	claimed.Status, claimed.Attempts = rules.Running, claimed.Attempts+1
-	claimed.NextAttemptAt = now.Add(time.Minute) // the next attempt, if this one fails or the process dies
-	if won, err := w.replace(ctx, found.Ref, found.Run, claimed); err != nil || !won {
-		return err
-	}
-	ended := claimed
-	switch err := w.lockOut(claimed.ScopeKey); {
-	case err == nil:
-		ended.Status, ended.Error = rules.Succeeded, ""
-	case claimed.Attempts < maxAttempts:
-		ended.Status, ended.Error = rules.Retrying, err.Error()
-	default:
-		ended.Status, ended.Error = rules.Dead, err.Error()
-	}
-	_, err := w.replace(ctx, found.Ref, claimed, ended)
-	return err
-}
-
-// replace saves next unless another worker has changed the run since it was seen.
-func (w *worker) replace(ctx context.Context, ref workspace.Ref, seen, next rules.Run) (won bool, err error) {
-	err = w.runs.Transact(ctx, ref, func(ctx context.Context, tx *rules.Tx) error {
-		stored, _, err := tx.Run(ctx, seen.ID)
-		if won = err == nil && stored.Status == seen.Status && stored.Attempts == seen.Attempts; !won {
-			return err
-		}
-		return tx.SaveRuns(next)
-	})
-	return won, err
 }

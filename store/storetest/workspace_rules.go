@@ -187,7 +187,7 @@ var wsRuleCases = []workspaceCase{
 		w.save(ws1, run("dead", "r", 1, after(1), status(rules.Dead)), run("c", "r", 2, after(4)), run("d", "r", 1, after(4)), run("abandoned", "r", 1, after(9), status(rules.Running)))
 		w.equal("due", w.due(10, 10, rules.Policy{}), "w3/b w1/c w1/d w2/a w1/abandoned w3/now ")
 		w.equal("two of them", w.due(10, 2, rules.Policy{}), "w3/b w1/c ")
-		w.equal("none asked for", w.due(10, 0, rules.Policy{}), "")
+		w.equal("without a limit", w.due(10, 0, rules.Policy{}), "w3/b w1/c w1/d w2/a w1/abandoned w3/now ")
 		_, err := w.rules.Due(w.ctx, time.Now(), -1, rules.Policy{})
 		w.is(err, workspace.ErrInvalid)
 	})},

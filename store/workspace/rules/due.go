@@ -3,6 +3,7 @@ package rules
 import (
 	"context"
 	"fmt"
+	"math"
 	"strings"
 	"time"
 
@@ -25,17 +26,26 @@ type Policy struct {
 }
 
 // Due finds the runs that are ready for an attempt, in all workspaces. It returns up to limit runs,
-// most overdue first, and omits those that the policy p excludes.
+// most overdue first, and omits those that the policy p excludes. A limit of 0 means all.
 //
 // A pending or retrying run is due if its [Run.NextAttemptAt] is at or before now. The same applies
 // to a running run, so that another process can take over if its worker has died.
 //
-// Due takes one read, and does not lock the runs. To claim a run, check and update it in a
-// transaction. Due can fail with [workspace.ErrInvalid], [workspace.ErrUnavailable],
-// [workspace.ErrClosed] or the context's error.
+// Due takes one read, and does not lock the runs. To claim a run, read it again in a transaction,
+// and check that its status and attempts are unchanged and that it is still due. Compute its new
+// NextAttemptAt from the time of the claim, and act only after the commit.
+//
+// Due also reads the overdue runs that p excludes, until it has found limit others. So its cost grows
+// with the backlog of an ordered scope or a disabled rule.
+//
+// Due can fail with [workspace.ErrInvalid], [workspace.ErrUnavailable], [workspace.ErrClosed] or the
+// context's error.
 func (s *Store) Due(ctx context.Context, now time.Time, limit int, p Policy) ([]Found, error) {
 	if limit < 0 {
 		return nil, &engine.InvalidError{Field: "limit", Reason: "is negative"}
+	}
+	if limit == 0 {
+		limit = math.MaxInt32
 	}
 	args := []engine.Value{engine.Int(now.UnixMicro()), engine.Int(int64(limit))}
 	in := func(column string, names []string) string {

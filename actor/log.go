@@ -23,7 +23,8 @@ type Log struct {
 // close ws. Options that concern reads are ignored. Any error matches [store.ErrInvalid].
 //
 // By default the log has one request in flight at a time (see [WithInFlight]). Appends from one goroutine to
-// one workspace are stored in order.
+// one workspace are stored in order. While a transaction holds one workspace, appends to others continue,
+// except during a transaction on SQLite.
 func NewLog(ws *workspace.Store, opts ...Option) (*Log, error) {
 	if ws == nil {
 		return nil, &store.InvalidError{Field: "store", Reason: "is nil"}

@@ -1,9 +1,8 @@
 // The program eventlog publishes orders to a log, and two reactor processes on the same
-// database bill each order exactly once, although both see every event and one is killed
-// in the middle of its work.
+// database bill each order exactly once, although one is killed in the middle of its work.
 //
-// A reactor saves its position and its bills in one transaction. Whichever process commits
-// first has moved the position on, and the other one finds nothing left to do.
+// Both call Consume with the same name, which commits the bills together with the position.
+// Whichever process commits first has moved the position on, and the other one's page is discarded.
 package main
 
 import (
@@ -92,52 +91,34 @@ func react(ctx context.Context, db, name string) error {
 	if err != nil {
 		return err
 	}
-	for e, err := range ws.Subscribe(ctx, orders, 0) {
-		if ctx.Err() != nil {
-			break
-		}
-		if err != nil {
-			return errors.Join(err, closeAll())
-		}
-		if err := handle(ctx, ws, name, e.Seq); err != nil && ctx.Err() == nil {
-			return errors.Join(err, closeAll())
-		}
+	err = ws.Consume(ctx, orders, consumer, func(ctx context.Context, tx *workspace.Tx, events []workspace.Envelope) error {
+		return billOrders(ctx, tx, events, name)
+	})
+	if ctx.Err() != nil {
+		return closeAll()
 	}
-	return closeAll()
+	return errors.Join(err, closeAll())
 }
 
-// handle bills the orders up to position seq that nobody has billed yet.
-func handle(ctx context.Context, ws *workspace.Store, name string, seq int64) error {
-	return ws.Transact(ctx, orders, func(ctx context.Context, tx *workspace.Tx) error {
-		position, _, err := workspace.Load[int64](ctx, tx, "position", consumer)
-		if err != nil || position >= seq {
-			return err
+// billOrders appends a bill for each order among the events.
+func billOrders(ctx context.Context, tx *workspace.Tx, events []workspace.Envelope, by string) error {
+	var bills []workspace.Entry
+	for _, e := range events {
+		if e.Type != "order:placed" {
+			continue
 		}
-		// Reading no further than seq, this never runs twice because of a publisher.
-		events, err := tx.Read(ctx, workspace.Query{After: position, Before: seq + 1, Limit: 5})
+		o, err := workspace.Decode[order](e)
 		if err != nil {
 			return err
 		}
-		for _, e := range events {
-			position = e.Seq
-			if e.Type != "order:placed" {
-				continue
-			}
-			o, err := workspace.Decode[order](e)
-			if err != nil {
-				return err
-			}
-			billed, err := workspace.NewEntry("order:billed", bill{o.Order, o.Total, name})
-			if err != nil {
-				return err
-			}
-			billed.Headers = map[string]string{"caused-by": e.ID}
-			if err := tx.Append(ctx, billed); err != nil {
-				return err
-			}
+		billed, err := workspace.NewEntry("order:billed", bill{o.Order, o.Total, by})
+		if err != nil {
+			return err
 		}
-		return workspace.Save(tx, "position", consumer, position)
-	})
+		billed.Headers = map[string]string{"caused-by": e.ID}
+		bills = append(bills, billed)
+	}
+	return tx.Append(ctx, bills...) // one request for the whole page
 }
 
 // stage publishes orders, lets two reactors bill them, kills one halfway, and

@@ -111,6 +111,8 @@ func RunWorkspace(t *testing.T, h Harness) {
 				{"rules", wsRuleCases},
 				{"leases", wsLeaseCases},
 				{"subscription", wsSubscribeCases},
+				{"consumer", wsConsumeCases},
+				{"erasure", wsEraseCases},
 				{"concurrent", wsConcurrentCases},
 			} {
 				t.Run(g.name, func(t *testing.T) { runWorkspaceCases(t, h, hidden, wsAPIs[0], g.cases) })

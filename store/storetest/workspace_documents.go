@@ -3,6 +3,7 @@ package storetest
 import (
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"sync"
 
@@ -26,6 +27,28 @@ func (w *wsEnv) shown(docs []workspace.Document, err error) string {
 }
 
 var wsDocumentCases = []workspaceCase{
+	{promise: "committed documents are read by name, also during a transaction", run: func(w *wsEnv) {
+		get := func(names ...string) string {
+			docs, err := w.ws.Get(w.ctx, ws1, "kind", names...)
+			w.must(err)
+			return fmt.Sprintf("%s", docs)
+		}
+		w.equal("of a missing workspace", get("a"), "[]")
+		w.transact(ws1, func(_ context.Context, tx *workspace.Tx) {
+			w.must(errors.Join(workspace.Save(tx, "kind", "a", 1), workspace.Save(tx, "kind", "b", 2), workspace.Save(tx, "other", "c", 3)))
+		})
+		w.equal("in the order of the names", get("b", "c", "a"), "[{b 2} {a 1}]")
+		w.equal("without names", get(), "[]")
+		_, err := w.ws.Get(w.ctx, ws1, "kind", "")
+		w.is(err, workspace.ErrInvalid)
+		if w.db.Again == nil { // a database in memory has one connection
+			return
+		}
+		w.transact(ws1, func(_ context.Context, tx *workspace.Tx) {
+			w.must(workspace.Save(tx, "kind", "a", 4))
+			w.equal("during a transaction", get("a"), "[{a 1}]")
+		})
+	}},
 	{promise: "a document that was read is the reader's own", run: func(w *wsEnv) {
 		w.transact(ws1, func(ctx context.Context, tx *workspace.Tx) {
 			w.must(tx.Put("r", document("a", "1")))

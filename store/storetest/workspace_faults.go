@@ -119,7 +119,7 @@ var wsFaultCases = []workspaceCase{
 		w.equal("runs", runs, 2)
 	}},
 	{promise: "a transaction that always loses ends with a conflict and leaves nothing", run: func(w *wsEnv) {
-		ws, other := w.open(w.tap, workspace.WithAttempts(3)), w.another()
+		ws, other := w.open(w.tap, workspace.WithAttempts(2)), w.another()
 		runs := 0
 		err := ws.Transact(w.ctx, ws1, func(ctx context.Context, tx *workspace.Tx) error {
 			runs++
@@ -127,8 +127,8 @@ var wsFaultCases = []workspaceCase{
 			return errors.Join(tx.Append(ctx, entry("never")), workspace.Save(tx, "count", "n", -1))
 		})
 		w.is(err, workspace.ErrConflict)
-		w.equal("runs", runs, 3)
-		w.counted(ws1, 3)
+		w.equal("runs", runs, 2)
+		w.counted(ws1, 2)
 	}},
 	{promise: "a late copy of a transaction does nothing more", run: func(w *wsEnv) {
 		w.totals()

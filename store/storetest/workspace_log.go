@@ -216,6 +216,27 @@ var wsLogCases = []workspaceCase{
 		w.is(err, workspace.ErrDuplicate)
 		w.equal("ids", w.dense(ws1), "[a b]")
 	}},
+	{promise: "a repeated append is the same only if all its entries are stored", run: func(w *wsEnv) {
+		w.append(ws1, entries("a", "b")...)
+		for _, c := range []struct {
+			entries []workspace.Entry
+			want    string // the id that the error names, Same, and ErrMismatch
+		}{
+			{entries("a", "b"), "a true false"},
+			{entries("b"), "b true false"},
+			{entries("a", "b", "new"), "a false false"},
+			{entries("new", "b"), "b false false"},
+			{[]workspace.Entry{entry("a"), entryOf("b", "other")}, "b false true"},
+		} {
+			_, err := w.api.append(w, ws1, c.entries...)
+			dup, ok := errors.AsType[*workspace.DuplicateError](err)
+			if !ok {
+				w.Fatalf("got %v, want a duplicate", err)
+			}
+			w.equal(err.Error(), fmt.Sprintf("%s %t %t", dup.ID, dup.Same, errors.Is(err, workspace.ErrMismatch)), c.want)
+		}
+		w.equal("ids", w.dense(ws1), "[a b]")
+	}},
 	{promise: "workspaces and tenants are apart", run: func(w *wsEnv) {
 		other := workspace.Ref{Tenant: "t2", Workspace: "w1"}
 		for _, ref := range []workspace.Ref{ws1, other, wsRef("w0"), {Tenant: "t1w", Workspace: "1"}} {

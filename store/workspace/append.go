@@ -78,9 +78,9 @@ func (r record) id() engine.Value { return engine.Text(r.entry.ID) }
 // other writes. An empty list does nothing.
 //
 // If an id is already in the log, Append fails with a [*DuplicateError], which has the stored event
-// and tells whether its content is the same. After an [*UnknownError], append the same entries
-// again to learn the outcome. Append can also fail with [ErrInvalid], [ErrNested],
-// [ErrUnavailable], [ErrClosed], an [engine.StatementError] or the context's error.
+// and tells whether all entries are stored already. After an [*UnknownError], append the same
+// entries again to learn the outcome. Append can also fail with [ErrInvalid], [ErrNested],
+// [ErrErased], [ErrUnavailable], [ErrClosed], an [engine.StatementError] or the context's error.
 func (s *Store) Append(ctx context.Context, ref Ref, entries ...Entry) ([]Envelope, error) {
 	if err := s.Outside(ctx); err != nil {
 		return nil, err
@@ -107,7 +107,7 @@ func (s *Store) Append(ctx context.Context, ref Ref, entries ...Entry) ([]Envelo
 func (s *Store) Apply(ctx context.Context, appends []*Append, report func(i int, err error)) {
 	ctx, cancel := context.WithTimeoutCause(ctx, s.timeout, failure.ErrTimeout)
 	defer cancel()
-	a := applier{s: s, ctx: ctx, all: appends, report: report, holds: make(map[Ref]*holdWatch)}
+	a := applier{s: s, ctx: ctx, all: appends, report: report, expired: make(map[Ref]string)}
 	a.stage, a.handoff = heldup.Of(ctx)
 	a.stage.State = max(a.stage.State, heldup.First)
 	index := make([]int, 0, len(appends))

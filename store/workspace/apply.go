@@ -31,10 +31,12 @@ const (
 		` ON CONFLICT(tenant_id,workspace_id) DO UPDATE SET head_seq=quorate_ws_workspaces.head_seq`
 
 	// head_ts is the time of the last event, and means nothing while the log is empty.
-	sqlMove = `UPDATE quorate_ws_workspaces SET token=?3,hold='',head_seq=head_seq+?4,head_ts=CASE WHEN head_seq>0 AND (?4=0 OR head_ts>?5) THEN head_ts ELSE ?5 END`
+	sqlMove = `UPDATE quorate_ws_workspaces SET token=?3,head_seq=head_seq+?4,head_ts=CASE WHEN head_seq>0 AND (?4=0 OR head_ts>?5) THEN head_ts ELSE ?5 END`
 	sqlHead = ` RETURNING head_seq,head_ts`
 
-	sqlMoveAppend = sqlMove + ` WHERE ` + ofWorkspace + ` AND hold IN ('',?6) AND NOT EXISTS(SELECT 1 FROM `
+	// ?6 is a hold that has lasted too long.
+	sqlMoveAppend = sqlMove + `,hold=CASE WHEN hold=?6 THEN '' ELSE hold END WHERE ` + ofWorkspace +
+		` AND (hold IN ('',?6) OR substr(hold,1,1)='` + sparingPrefix + `') AND NOT EXISTS(SELECT 1 FROM `
 
 	sqlInsertEvents = `INSERT INTO quorate_ws_events(tenant_id,workspace_id,zone,seq,ts,token,event_id,event_type,headers,event) SELECT ?1,?2,?4,`
 	sqlAtTheEnd     = `quorate_ws_workspaces w WHERE w.tenant_id=?1 AND w.workspace_id=?2 AND w.token=?3 ON CONFLICT DO NOTHING`
@@ -93,7 +95,8 @@ type applier struct {
 	ctx    context.Context
 	all    []*Append
 	report func(i int, err error)
-	holds  map[Ref]*holdWatch
+
+	expired map[Ref]string // the holds that have lasted too long
 
 	stage       heldup.Stage
 	handoff     heldup.Handoff // nil if this call sends all parts itself
@@ -172,12 +175,8 @@ func (a *applier) batch(groups []*group) []engine.Statement {
 	for _, g := range groups {
 		token := ids.Random()
 		eventIDs := query.Args(logged.id, g.events...)
-		over := ""
-		if h := a.holds[g.ref]; h != nil {
-			over = h.over
-		}
 		move := append(make([]engine.Value, 0, 6+2*len(eventIDs)),
-			engine.Text(g.ref.Tenant), engine.Text(g.ref.Workspace), engine.Text(token), engine.Int(int64(len(g.events))), now, engine.Text(over))
+			engine.Text(g.ref.Tenant), engine.Text(g.ref.Workspace), engine.Text(token), engine.Int(int64(len(g.events))), now, engine.Text(a.expired[g.ref]))
 		duplicates := a.s.eventsWith(&move, "event_id", eventIDs)
 		g.move = len(stmts)
 		stmts = append(stmts, engine.Statement{SQL: sqlMoveAppend + duplicates + ")" + sqlHead, Args: move, Returning: true})
@@ -271,7 +270,7 @@ func (a *applier) settle(groups []*group, results []engine.Result) (again []int)
 			continue
 		}
 		head, ts := r.int("head_seq"), r.int("head_ts")
-		a.s.watch.raise(g.ref, head)
+		a.s.watch.wrote(g.ref, true)
 		a.s.checkTime(g.ref, ts)
 		seq := head - int64(len(g.events))
 		for _, at := range g.members {
@@ -306,38 +305,59 @@ func (a *applier) judge(groups []*group) (again []int) {
 		part, results = results[:n], results[n:]
 		return part
 	}
-	held := false
+	isStuck, isHeld := false, false
 	for _, g := range groups {
 		var open []int
 		if err != nil { // the next request tells
 			open = g.members
 		} else {
 			row, rowErr := rowOf(take(1))
-			if a.holds[g.ref] == nil {
-				a.holds[g.ref] = &holdWatch{}
-			}
-			a.holds[g.ref].respects(row)
 			for _, at := range g.members {
 				found, err := eventsOf(take((len(a.all[at].records) + maxList - 1) / maxList))
 				if err = errors.Join(rowErr, err); err != nil {
 					a.unknown([]int{at}, err)
+				} else if row.isErasing() {
+					a.fail(at, errErased)
 				} else if !a.verdict(at, found) {
 					open = append(open, at)
 				}
 			}
+			if len(open) > 0 && a.respects(g.ref, row) {
+				isHeld = true
+			}
 		}
 		if len(open) == len(g.members) { // no duplicate: a late copy may find the log free
-			held = true
+			isStuck = true
 			for _, at := range open {
 				a.all[at].uncertain = true
 			}
 		}
 		again = append(again, open...)
 	}
-	if held {
+	delaysOthers := a.handoff != nil && !a.stage.IsBlocked()
+	if isHeld && delaysOthers {
+		a.deferred, a.deferReason = again, errHeld
+		return nil
+	}
+	if isStuck {
 		retry.Sleep(a.ctx, holdPause())
 	}
 	return again
+}
+
+// errHeld is why appends wait for a hold.
+var errHeld error = &engine.Error{Op: "exec", Outcome: engine.NotApplied, Reason: engine.ErrLocked}
+
+// respects reports whether appends must wait because of a hold in a workspace's row.
+func (a *applier) respects(ref Ref, row snapshot) bool {
+	if !row.holdsAppends() {
+		return false
+	}
+	if a.s.holds.isHeld(row) {
+		return true
+	}
+	a.expired[ref] = row.hold
+	return false
 }
 
 // verdict reports an append by what the log holds of its ids. It returns false if the log
@@ -347,18 +367,26 @@ func (a *applier) verdict(at int, found []stored) bool {
 	last := ap.records[len(ap.records)-1].entry.ID
 	for _, e := range found {
 		if e.token != ap.token {
-			i := slices.IndexFunc(ap.records, func(r record) bool { return r.entry.ID == e.ID })
-			a.report(at, &DuplicateError{ID: e.ID, Envelope: e.Envelope, Same: e.same(&ap.records[i])})
+			a.report(at, duplicateError(ap.records, found))
 			return true
 		}
 		if e.ID == last { // an earlier copy of the request was applied
 			a.s.stats.recovered.Add(1)
-			a.s.watch.raise(ap.ref, e.Seq)
+			a.s.watch.wrote(ap.ref, true)
 			a.applied(at, e.Seq, e.TS.UnixMicro())
 			return true
 		}
 	}
 	return false
+}
+
+// fail reports why an append was not applied. Its outcome is unknown if an earlier response was lost.
+func (a *applier) fail(at int, err error) {
+	if a.all[at].uncertain {
+		a.unknown([]int{at}, err)
+	} else {
+		a.report(at, fmt.Errorf("append to workspace %v: %w", a.all[at].ref, err))
+	}
 }
 
 func (a *applier) unknown(index []int, err error) {

@@ -9,6 +9,7 @@ import (
 
 	"github.com/quorate/quorate/internal/base/enginectx"
 	"github.com/quorate/quorate/internal/base/failure"
+	"github.com/quorate/quorate/internal/base/heldup"
 	"github.com/quorate/quorate/internal/base/ids"
 	"github.com/quorate/quorate/internal/base/retry"
 	"github.com/quorate/quorate/internal/sql/query"
@@ -23,18 +24,27 @@ import (
 // function has read has changed: they break a constraint, which takes back everything.
 // What they test can never become true again. So the request can be sent twice, and a copy
 // that arrives late does nothing.
+//
+// After the database has lost commits, or after an erasure, other writes get the same revisions
+// and positions. So a snapshot also has a lineage: the token of the commit that made its revision,
+// and the stamp of its last event.
 const (
-	sqlRow = `SELECT revision AS revision,head_seq AS head_seq,head_ts AS head_ts,hold AS hold,hold_us AS hold_us FROM quorate_ws_workspaces WHERE ` + ofWorkspace
+	makerOfRevision = `SELECT c.token FROM quorate_ws_commits c WHERE c.tenant_id=?1 AND c.workspace_id=?2 AND c.revision=`
+	lineageOfRow    = `coalesce((` + makerOfRevision + `w.revision),'')||coalesce((` + stampOfEvent + `w.head_seq),'')`
+	lineageOfBase   = `coalesce((` + makerOfRevision + `?3),'')||coalesce((` + stampOfEvent + `?5),'')`
+
+	sqlRow = `SELECT revision AS revision,head_seq AS head_seq,head_ts AS head_ts,token AS token,hold AS hold,hold_us AS hold_us,` +
+		lineageOfRow + ` AS lineage FROM quorate_ws_workspaces w WHERE ` + ofWorkspace
 
 	sqlRefuse    = `UPDATE quorate_ws_workspaces SET token=NULL WHERE ` + ofWorkspace
-	sqlIfMoved   = sqlRefuse + ` AND (revision<>?3 OR ?4>=0 AND head_seq<>?4)`
+	sqlIfMoved   = sqlRefuse + ` AND (revision<>?3 OR ?4>=0 AND head_seq<>?4 OR ` + lineageOfBase + `<>?6)`
 	sqlIfThere   = sqlRefuse + ` AND EXISTS(SELECT 1 FROM `
-	sqlMoveTx    = sqlMove + `,revision=revision+1 WHERE ` + ofWorkspace + sqlHead
+	sqlMoveTx    = sqlMove + `,hold='',revision=revision+1 WHERE ` + ofWorkspace + sqlHead
 	sqlRecord    = `INSERT INTO quorate_ws_commits(tenant_id,workspace_id,revision,token) VALUES(?1,?2,?3,?4)`
 	sqlForget    = `DELETE FROM quorate_ws_commits WHERE ` + ofWorkspace + ` AND revision=?3`
 	sqlDelete    = `DELETE FROM quorate_ws_documents WHERE ` + ofKind + ` AND name=?4`
 	sqlPut       = `INSERT INTO quorate_ws_documents(tenant_id,workspace_id,kind,name,body) VALUES(?1,?2,?3,?4,?5) ON CONFLICT(tenant_id,workspace_id,kind,name) DO UPDATE SET body=excluded.body`
-	sqlWhoseMade = `SELECT w.revision AS revision,w.head_seq AS head_seq,c.token AS token FROM quorate_ws_workspaces w` +
+	sqlWhoseMade = `SELECT w.revision AS revision,c.token AS token FROM quorate_ws_workspaces w` +
 		` LEFT JOIN quorate_ws_commits c ON c.tenant_id=w.tenant_id AND c.workspace_id=w.workspace_id AND c.revision=?3 WHERE w.tenant_id=?1 AND w.workspace_id=?2`
 )
 
@@ -73,7 +83,7 @@ func (t *Tx) commit(locked bool) *commit {
 			end = t.base.seq
 		}
 		c.add(sqlLock)
-		c.add(sqlIfMoved, engine.Int(t.base.revision), engine.Int(end))
+		c.add(sqlIfMoved, engine.Int(t.base.revision), engine.Int(end), engine.Int(t.base.seq), engine.Text(t.base.lineage))
 		for part := range slices.Chunk(t.log, maxList) {
 			a := args(t.ref)
 			duplicates := t.s.eventsWith(&a, "event_id", query.Args(record.id, part...))
@@ -125,10 +135,10 @@ func (c *commit) unknown(err error) error {
 	return &UnknownError{Commit: c.ref, Ref: c.ref.Ref, Err: err}
 }
 
-// announce wakes the subscriptions of this store after a commit.
+// announce wakes the subscriptions and consumers of this store after a commit.
 func (s *Store) announce(c *commit, results []engine.Result) {
+	s.watch.wrote(c.ref.Ref, c.events > 0)
 	if r := (&rows{res: &results[c.move]}); r.next() {
-		s.watch.raise(c.ref.Ref, r.int("head_seq"))
 		s.checkTime(c.ref.Ref, r.int("head_ts"))
 	}
 }
@@ -138,12 +148,16 @@ func (s *Store) land(ctx context.Context, c *commit) (won bool, err error) {
 	ctx, cancel := context.WithTimeoutCause(ctx, s.timeout, failure.ErrTimeout)
 	defer cancel()
 	s.statistics.Wrote(len(c.stmts) + c.events)
-	uncertain := false
+	uncertain, stage := false, heldup.Stage{}
 	for pause := retry.Pauses(); ; {
-		results, err := s.eng.Exec(enginectx.ByIndex.Mark(ctx), c.stmts)
+		results, err := s.eng.Exec(enginectx.ByIndex.Mark(heldup.With(ctx, stage, nil)), c.stmts)
 		if err == nil && len(results) == len(c.stmts) {
 			s.announce(c, results)
 			return true, nil
+		}
+		if engine.HeldUp(err) && errors.Is(err, engine.ErrLocked) && ctx.Err() == nil {
+			stage = stage.AfterIsolation(err)
+			continue // a transaction has locked the row; waiting for it was the pause
 		}
 		lost := c.refused(err)
 		if engine.OutcomeOf(err) == engine.NotApplied && !lost && !uncertain {
@@ -238,14 +252,14 @@ func (s *Store) resolution(c *CommitRef, res *engine.Result) (store.Resolution, 
 	if !r.next() {
 		return store.ResolutionOpen, nil
 	}
-	revision, head := r.int("revision"), r.int("head_seq")
+	revision := r.int("revision")
 	if r.err != nil {
 		return store.ResolutionUnclear, r.err
 	}
 	maker, known := r.value("token").Text()
 	switch {
 	case known && maker == c.Token:
-		s.watch.raise(c.Ref, head)
+		s.watch.wrote(c.Ref, true)
 		return store.ResolutionCommitted, nil
 	case known:
 		return store.ResolutionLost, nil

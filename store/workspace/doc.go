@@ -1,17 +1,17 @@
 // Package workspace stores append-only event logs. Each workspace has one log, and a set of JSON
 // documents for data such as the positions and states of consumers. A transaction writes to both
-// atomically, so a consumer that saves its position together with its results handles each event
-// exactly once.
+// atomically. [Store.Consume] uses that to handle each event exactly once.
 //
 //	eng, err := sqlite.Open("shop.db") // or client.Open, postgres.Open
 //	ws, err := workspace.New(ctx, eng)
 //	ref := workspace.Ref{Tenant: "acme", Workspace: "orders"}
 //	entry, err := workspace.NewEntry("order:placed", order)
 //	_, err = ws.Append(ctx, ref, entry)
-//	for event, err := range ws.Subscribe(ctx, ref, 0) { ... }
+//	err = ws.Consume(ctx, ref, "billing", func(ctx context.Context, tx *workspace.Tx, events []workspace.Envelope) error { ... })
 //
-// Use [Store.Transact] for transactions, and [Store.AcquireLease] to give a task to one worker at a
-// time.
+// Use [Store.Subscribe] for effects outside the database, [Store.Transact] for other transactions,
+// [Store.Get] to read documents, [Store.AcquireLease] to give a task to one worker at a time, and
+// [Store.Erase] to delete a workspace.
 //
 // # Guarantees
 //

@@ -38,6 +38,16 @@ func (s *Store) documentsOfKind() string {
 	return `quorate_ws_documents WHERE ` + ofWorkspace + ` AND ` + query.Rare(s.dialect(), `kind=?3`)
 }
 
+// documentsNamed returns the statements that read documents by name, one for each 500.
+func (s *Store) documentsNamed(ref Ref, kind string, names []string) (stmts []engine.Statement) {
+	for part := range slices.Chunk(names, maxList) {
+		a := args(ref, engine.Text(kind))
+		named := withKeys(s.dialect(), "quorate_ws_documents", ofKind, "name", list(&a, texts(part)))
+		stmts = append(stmts, engine.Statement{SQL: selectDocuments + named, Args: a})
+	}
+	return stmts
+}
+
 // Load reads the document with the given kind and name, and decodes it into a T. found is false if
 // the document does not exist.
 func Load[T any](ctx context.Context, tx *Tx, kind, name string) (v T, found bool, err error) {
@@ -76,13 +86,7 @@ func (t *Tx) Get(ctx context.Context, kind string, names ...string) ([]Document,
 	}
 	found := make(map[string]json.RawMessage, len(names))
 	if len(missing) > 0 {
-		var stmts []engine.Statement
-		for part := range slices.Chunk(missing, maxList) {
-			a := args(t.ref, engine.Text(kind))
-			named := withKeys(t.s.dialect(), "quorate_ws_documents", ofKind, "name", list(&a, texts(part)))
-			stmts = append(stmts, engine.Statement{SQL: selectDocuments + named, Args: a})
-		}
-		docs, err := t.documents(ctx, kind, stmts)
+		docs, err := t.documents(ctx, kind, t.s.documentsNamed(t.ref, kind, missing))
 		if err != nil {
 			return nil, err
 		}
@@ -215,6 +219,30 @@ func (t *Tx) change(kind string, f func(own *documents)) error {
 	return nil
 }
 
+// Get returns the documents with the given names in that order, omitting missing ones. kind is their
+// category: see [Document]. Get takes one read of committed data, and does not wait for transactions.
+// It returns the same errors as [Store.Documents].
+func (s *Store) Get(ctx context.Context, ref Ref, kind string, names ...string) ([]Document, error) {
+	if err := cmp.Or(ref.check(), checkName("kind", kind), checkNames("name of a document", names)); err != nil || len(names) == 0 {
+		return nil, err
+	}
+	docs, err := s.documents(ctx, ref, s.documentsNamed(ref, kind, names)...)
+	if err != nil {
+		return nil, err
+	}
+	found := make(map[string]Document, len(docs))
+	for _, d := range docs {
+		found[d.Name] = d
+	}
+	var out []Document
+	for _, name := range names {
+		if d, exists := found[name]; exists {
+			out = append(out, d)
+		}
+	}
+	return out, nil
+}
+
 // Documents returns all documents of the workspace ref in the category kind (see [Document]),
 // sorted bytewise by name. It can fail with [ErrInvalid], [ErrUnavailable], [ErrClosed] or the
 // context's error.
@@ -222,11 +250,15 @@ func (s *Store) Documents(ctx context.Context, ref Ref, kind string) ([]Document
 	if err := cmp.Or(ref.checkStored(), checkStoredName("kind", kind)); err != nil {
 		return nil, err
 	}
-	results, err := s.query(ctx, engine.Linearizable, engine.Statement{SQL: selectDocuments + s.documentsOfKind(), Args: args(ref, engine.Text(kind))})
+	out, err := s.documents(ctx, ref, engine.Statement{SQL: selectDocuments + s.documentsOfKind(), Args: args(ref, engine.Text(kind))})
+	slices.SortFunc(out, byName)
+	return out, err
+}
+
+func (s *Store) documents(ctx context.Context, ref Ref, stmts ...engine.Statement) ([]Document, error) {
+	results, err := s.query(ctx, engine.Linearizable, stmts...)
 	if err != nil {
 		return nil, fmt.Errorf("read documents of workspace %v: %w", ref, err)
 	}
-	out, err := documentsOf(results)
-	slices.SortFunc(out, byName)
-	return out, err
+	return documentsOf(results)
 }

@@ -1,6 +1,7 @@
 package workspace
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 
@@ -22,6 +23,9 @@ var (
 	// is a [*ConflictError]. It occurs only on engines without interactive transactions, such as
 	// rqlite.
 	ErrConflict = store.ErrConflict
+	// ErrErased means that [Store.Erase] has deleted the workspace since a subscription or consumer
+	// began. Writes fail with it while the erasure has not finished.
+	ErrErased = errors.New("the workspace was erased")
 	// ErrInvalid means that the input was rejected before anything was sent. The error is an
 	// [*engine.InvalidError].
 	ErrInvalid = engine.ErrInvalid
@@ -48,10 +52,32 @@ type DuplicateError struct {
 	// Envelope is the event in the log, with its position. Its Seq is 0 if the id was
 	// given twice, in one call or one transaction.
 	Envelope Envelope
-	// Same reports whether this entry equals the stored event, apart from the timestamp. Treat that
-	// as success only if you are retrying exactly the same list of entries. One duplicate fails the
-	// whole append, so any new entries in the list were not stored.
+	// Same reports whether all entries of the append are in the log with the same content, so that
+	// you can treat the error as success. If only some are there, it is false, and the others were
+	// not stored.
 	Same bool
+
+	isPartial bool // the stored events are the same, but other entries are new
+}
+
+// duplicateError compares the records of an append with the stored events that have their ids. It
+// names the first event that differs, or else the first.
+func duplicateError(records []record, found []stored) *DuplicateError {
+	byID := make(map[string]*stored, len(found))
+	for i := range found {
+		byID[found[i].ID] = &found[i]
+	}
+	var first *stored
+	for i := range records {
+		e := byID[records[i].entry.ID]
+		if e != nil && !e.same(&records[i]) {
+			return &DuplicateError{ID: e.ID, Envelope: e.Envelope}
+		}
+		first = cmp.Or(first, e)
+	}
+	first = cmp.Or(first, &found[0])
+	isWhole := len(byID) == len(records)
+	return &DuplicateError{ID: first.ID, Envelope: first.Envelope, Same: isWhole, isPartial: !isWhole}
 }
 
 // Error returns a message with the duplicate event's id and, if it is stored, its position in the
@@ -62,6 +88,8 @@ func (e *DuplicateError) Error() string {
 		return fmt.Sprintf("event %q: given twice", e.ID)
 	case e.Same:
 		return fmt.Sprintf("event %q: already in the log at %d", e.ID, e.Envelope.Seq)
+	case e.isPartial:
+		return fmt.Sprintf("event %q: already in the log at %d, so the new entries of the same append were not stored", e.ID, e.Envelope.Seq)
 	}
 	return fmt.Sprintf("event %q: already in the log at %d, with other content", e.ID, e.Envelope.Seq)
 }
@@ -69,7 +97,7 @@ func (e *DuplicateError) Error() string {
 // Is reports whether target is ErrDuplicate. ErrMismatch also matches if the stored event has the
 // same id but different content.
 func (e *DuplicateError) Is(target error) bool {
-	differs := !e.Same && e.Envelope.Seq > 0
+	differs := !e.Same && !e.isPartial && e.Envelope.Seq > 0
 	return target == ErrDuplicate || target == ErrMismatch && differs
 }
 

@@ -44,8 +44,8 @@ func NewID() string { return ids.Ordered() }
 // [ErrInvalid].
 //
 // To make publishing idempotent, set the entry's ID yourself, and treat a [*DuplicateError] whose
-// Same is true as success. If you append several entries, retry exactly the same list, because one
-// duplicate fails the whole append.
+// Same is true as success. One duplicate fails the whole append, so Same is false if other entries
+// of the append are new.
 func NewEntry[T any](typ string, payload T) (Entry, error) {
 	event, err := NewEvent(typ, payload)
 	return Entry{ID: NewID(), Event: event}, err

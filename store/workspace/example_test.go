@@ -4,14 +4,15 @@ import (
 	"context"
 	"fmt"
 	"log"
+	"sync"
 
 	"github.com/quorate/quorate/store/engine"
 	"github.com/quorate/quorate/store/sqlite"
 	"github.com/quorate/quorate/store/workspace"
 )
 
-// A consumer saves its position in the transaction in which it handles an event. So each
-// event is handled once, however many processes do this, and whenever they are killed.
+// Consume commits the handler's writes together with the consumer's position. So each
+// event takes effect once, however many processes do this, and whenever they are killed.
 func Example() {
 	eng, err := sqlite.Open(":memory:")
 	if err != nil {
@@ -40,33 +41,34 @@ func billOrders(ctx context.Context, eng engine.Engine) error {
 	if _, err := ws.Append(ctx, orders, placed); err != nil {
 		return err
 	}
+	ctx, stop := context.WithCancelCause(ctx)
+	var consumer sync.WaitGroup
+	defer consumer.Wait()
+	defer stop(nil)
+	consumer.Go(func() { stop(ws.Consume(ctx, orders, "billing", addBills)) })
 	for event, err := range ws.Subscribe(ctx, orders, 0) { // what is there, then what comes
-		if err != nil {
-			return err
-		}
-		err = ws.Transact(ctx, orders, func(ctx context.Context, tx *workspace.Tx) error {
-			position, _, err := workspace.Load[int64](ctx, tx, "position", "billing")
-			if err != nil || position >= event.Seq { // handled before, perhaps by another process
-				return err
-			}
-			if event.Type == "order:placed" {
-				billed, err := workspace.NewEntry("order:billed", struct{}{})
-				if err != nil {
-					return err
-				}
-				if err := tx.Append(ctx, billed); err != nil {
-					return err
-				}
-			}
-			return workspace.Save(tx, "position", "billing", event.Seq)
-		})
 		if err != nil {
 			return err
 		}
 		fmt.Printf("%s at %d: %s\n", event.Type, event.Seq, event.Event)
 		if event.Type == "order:billed" {
-			return nil
+			break
 		}
 	}
 	return nil
+}
+
+func addBills(ctx context.Context, tx *workspace.Tx, events []workspace.Envelope) error {
+	var bills []workspace.Entry
+	for _, event := range events {
+		if event.Type != "order:placed" {
+			continue
+		}
+		billed, err := workspace.NewEntry("order:billed", struct{}{})
+		if err != nil {
+			return err
+		}
+		bills = append(bills, billed)
+	}
+	return tx.Append(ctx, bills...)
 }

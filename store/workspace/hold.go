@@ -3,6 +3,8 @@ package workspace
 import (
 	"context"
 	"math/rand/v2"
+	"strings"
+	"sync"
 	"time"
 
 	"github.com/quorate/quorate/internal/base/enginectx"
@@ -11,83 +13,127 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// On an engine without interactive transactions, a transaction that depends on the end of
-// the log loses to every append, and any transaction loses to others. One that has lost
-// twice puts a hold on the workspace's row. While it is there, appends do not land and
-// other transactions do not begin. The next write that lands removes it.
+// A transaction that does not lock the workspace's row loses to other transactions, and to
+// appends if it depends on the end of the log. One that has lost twice puts a hold on the row.
+// While it is there, other transactions do not begin and appends do not land. The holder's
+// commit removes it.
 //
-// The holder may crash. So a hold says how long it may last, and a writer that has seen
+// Placing a hold is a commit without writes. It moves the revision on, so the transactions
+// that have already begun lose to it.
+//
+// The holder may crash. So a hold says how long it may last, and a store that has seen
 // the same one for that long, by its own clock, ignores it. No clocks are compared.
 const (
-	sqlHold    = `UPDATE quorate_ws_workspaces SET hold=?3,hold_us=?4 WHERE ` + ofWorkspace + ` AND hold IN ('',?5,?6)`
-	sqlRelease = `UPDATE quorate_ws_workspaces SET hold='' WHERE ` + ofWorkspace + ` AND hold=?3`
+	sqlHold       = `UPDATE quorate_ws_workspaces SET hold=?3,hold_us=?4,revision=revision+1 WHERE ` + ofWorkspace + ` AND hold IN ('',?5)`
+	sqlRecordHold = `INSERT INTO quorate_ws_commits(tenant_id,workspace_id,revision,token) SELECT tenant_id,workspace_id,revision,hold` +
+		` FROM quorate_ws_workspaces WHERE ` + ofWorkspace + ` AND hold=?3 ON CONFLICT DO NOTHING`
+	sqlForgetOldest = `DELETE FROM quorate_ws_commits WHERE ` + ofWorkspace + ` AND revision=(SELECT revision-?3 FROM quorate_ws_workspaces WHERE ` + ofWorkspace + `)`
+	sqlRelease      = `UPDATE quorate_ws_workspaces SET hold='' WHERE ` + ofWorkspace + ` AND hold=?3`
 )
 
-// A hold may last four times as long as the run that lost, within bounds.
 const (
-	minHold = 100 * time.Millisecond
-	maxHold = 5 * time.Second
+	// conflictsBeforeHold is how often a transaction loses before it places a hold.
+	conflictsBeforeHold = 2
+	// holdTime is how long a hold may last. A run that lost may have ended at its first read, so it
+	// does not tell how long the next one needs.
+	holdTime = 5 * time.Second
+	// sparingPrefix begins a hold that lets appends land.
+	sparingPrefix = "~"
 )
 
 // holdPause is the pause between two looks at a hold: it mostly lasts for a few requests.
 func holdPause() time.Duration { return time.Millisecond + rand.N(9*time.Millisecond) }
 
-// holdWatch is what a writer knows of the holds on a workspace.
-type holdWatch struct {
-	own   string // the hold that this writer has put there itself
-	seen  string // the last one of another writer
-	since time.Time
-	over  string // one that has lasted too long
+func (row snapshot) holdsAppends() bool {
+	return row.hold != "" && !strings.HasPrefix(row.hold, sparingPrefix)
 }
 
-// respects reports whether the writer must wait because of the hold in the row.
-func (h *holdWatch) respects(row snapshot) bool {
-	if row.hold == "" || row.hold == h.own || row.hold == h.over {
+// sightings has the time at which the store first saw each recent hold. All calls share it, so a
+// crashed process's hold also ends for callers who give up sooner.
+type sightings struct{ since sync.Map }
+
+// isHeld reports whether the row has a hold that has not lasted too long.
+func (s *sightings) isHeld(row snapshot) bool {
+	if row.hold == "" {
 		return false
 	}
-	if row.hold != h.seen {
-		h.seen, h.since = row.hold, time.Now()
+	since, isKnown := s.since.LoadOrStore(row.hold, time.Now())
+	if !isKnown {
+		time.AfterFunc(time.Minute, func() { s.since.Delete(row.hold) })
 	}
-	if time.Since(h.since) < row.holdFor {
-		return true
-	}
-	h.over = row.hold
-	return false
+	return time.Since(since.(time.Time)) < row.holdFor
 }
 
-// hold puts a hold on a workspace for a transaction whose last run took so long, in place of
-// the one it may have there already. Failures do not matter: the next run meets them too, or
-// loses once more.
-func (s *Store) hold(ctx context.Context, ref Ref, h *holdWatch, took time.Duration) {
-	last := h.own
+// holder is what one transaction knows of the holds on its workspace.
+type holder struct {
+	own           string // the last hold that it has placed
+	replaceable   string // the hold in the row, if that is its own or has lasted too long
+	sparesAppends bool
+}
+
+// begin reads the workspace's row for a transaction that has lost so many times, once no other
+// transaction holds it. It also returns the results of further statements on the same snapshot.
+func (s *Store) begin(ctx context.Context, ref Ref, h *holder, conflicts int, further ...engine.Statement) (snapshot, []engine.Result, error) {
+	stmts := append([]engine.Statement{{SQL: sqlRow, Args: args(ref)}}, further...)
+	needsHold := conflicts >= conflictsBeforeHold
+	for isFree := true; ; {
+		if needsHold && isFree {
+			// After a failure the run goes without: it meets that failure too, or loses once more.
+			needsHold = s.hold(ctx, ref, h) == nil
+		}
+		results, err := s.query(ctx, engine.Linearizable, stmts...)
+		if err != nil {
+			return snapshot{}, nil, err
+		}
+		row, err := rowOf(results)
+		if err != nil {
+			return snapshot{}, nil, err
+		}
+		if row.isErasing() {
+			return snapshot{}, nil, errErased
+		}
+		isOwn, isMissing := row.hold == h.own, row == snapshot{}
+		isFree = isOwn || !s.holds.isHeld(row)
+		if isFree {
+			h.replaceable = row.hold
+		}
+		if isFree && (!needsHold || isOwn || isMissing) {
+			return row, results[1:], nil
+		}
+		if !retry.Sleep(ctx, holdPause()) {
+			return snapshot{}, nil, &engine.Error{Op: "transact", Outcome: engine.NotApplied, Err: retry.Ended(ctx)}
+		}
+	}
+}
+
+// hold places a hold on a workspace, unless another transaction has one there.
+func (s *Store) hold(ctx context.Context, ref Ref, h *holder) error {
 	h.own = ids.Random()
-	length := min(max(4*took, minHold), maxHold)
-	_, _ = s.eng.Exec(enginectx.ByIndex.Mark(ctx), []engine.Statement{{SQL: sqlHold, Args: args(ref, engine.Text(h.own), engine.Int(length.Microseconds()), engine.Text(h.over), engine.Text(last))}})
+	if h.sparesAppends {
+		h.own = sparingPrefix + h.own
+	}
+	place := engine.Statement{SQL: sqlHold, Args: args(ref, engine.Text(h.own), engine.Int(holdTime.Microseconds()), engine.Text(h.replaceable))}
+	_, err := s.write(ctx, ref, recorded(ref, h.own, place)...)
+	return err
 }
 
-// release removes the hold of a transaction that ended without a commit.
-func (s *Store) release(ctx context.Context, ref Ref, h *holdWatch) {
+// recorded adds the record of the revision that a statement makes by placing a hold. From it, the
+// transactions that the hold has overtaken learn that they lost.
+func recorded(ref Ref, hold string, place engine.Statement) []engine.Statement {
+	return []engine.Statement{
+		place,
+		{SQL: sqlRecordHold, Args: args(ref, engine.Text(hold))},
+		{SQL: sqlForgetOldest, Args: args(ref, engine.Int(remembered))},
+	}
+}
+
+// release removes the hold of a transaction that has not committed. If that fails, the hold expires.
+func (s *Store) release(ctx context.Context, ref Ref, h *holder) {
 	if h.own == "" {
 		return
 	}
-	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), minHold)
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), time.Second)
 	defer cancel()
 	_, _ = s.eng.Exec(enginectx.ByIndex.Mark(ctx), []engine.Statement{{SQL: sqlRelease, Args: args(ref, engine.Text(h.own))}})
-}
-
-// awaitRow reads a workspace's row, and again until no other transaction holds it.
-func (s *Store) awaitRow(ctx context.Context, ref Ref, h *holdWatch) (snapshot, error) {
-	for {
-		results, err := s.query(ctx, engine.Linearizable, engine.Statement{SQL: sqlRow, Args: args(ref)})
-		if err != nil {
-			return snapshot{}, err
-		}
-		row, err := rowOf(results)
-		if err != nil || !h.respects(row) {
-			return row, err
-		}
-		if !retry.Sleep(ctx, holdPause()) {
-			return snapshot{}, &engine.Error{Op: "transact", Outcome: engine.NotApplied, Err: retry.Ended(ctx)}
-		}
-	}
+	h.own = ""
 }

@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/quorate/quorate/actor"
 	"github.com/quorate/quorate/internal/base/faketime"
 	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store/engine"
@@ -127,7 +128,7 @@ func TestAHoldOfACrashedProcessEnds(t *testing.T) {
 					t.Errorf("a write during the hold: %v", err)
 				}
 				must(t, write(t.Context(), s))
-				if took := time.Since(began); took < 400*time.Millisecond || took > 500*time.Millisecond {
+				if took := time.Since(began); took < 300*time.Millisecond || took > 400*time.Millisecond {
 					t.Errorf("the writes took %v", took)
 				}
 				began = time.Now()
@@ -217,6 +218,71 @@ func TestATransactionDoesNotWaitForItself(t *testing.T) {
 		appendTo(t, openStore(t, eng), ref, "a")
 		if took := time.Since(began); took > 20*time.Millisecond {
 			t.Errorf("an append after it took %v", took)
+		}
+	})
+}
+
+// The slow transaction loses at its first read, so its lost runs do not show how long it takes. The competitor is always
+// in the middle of a transaction when the hold is placed.
+func TestASlowTransactionGetsThroughAfterTwoConflicts(t *testing.T) {
+	faketime.Test(t, func(t *testing.T) {
+		eng := remote{openEngine(t, "")}
+		s, busy := openStore(t, eng), openStore(t, eng)
+		ctx, cancel := context.WithCancel(t.Context())
+		var wg sync.WaitGroup
+		defer wg.Wait()
+		defer cancel()
+		wg.Go(func() {
+			for ctx.Err() == nil {
+				if err := consume(ctx, busy, "busy", 1, 10*time.Millisecond); err != nil && ctx.Err() == nil {
+					t.Error(err)
+				}
+			}
+		})
+		for range 5 {
+			time.Sleep(100 * time.Millisecond)
+			runs := 0
+			must(t, s.Transact(t.Context(), ref, func(ctx context.Context, tx *workspace.Tx) error {
+				runs++
+				time.Sleep(20 * time.Millisecond)
+				if _, err := tx.Get(ctx, "kind", "name"); err != nil {
+					return err
+				}
+				time.Sleep(400 * time.Millisecond)
+				return workspace.Save(tx, "kind", "name", 1)
+			}))
+			if runs != 3 {
+				t.Errorf("%d runs, want 3", runs)
+			}
+		}
+	})
+}
+
+func TestAHoldDelaysOnlyItsOwnWorkspaceInALog(t *testing.T) {
+	faketime.Test(t, func(t *testing.T) {
+		eng := remote{openEngine(t, "")}
+		s := openStore(t, eng)
+		appendTo(t, s, ref, "first")
+		execute(t, eng, "UPDATE quorate_ws_workspaces SET hold='gone',hold_us=1000000")
+		l, err := actor.NewLog(s)
+		must(t, err)
+		defer func() { must(t, l.Close(t.Context())) }()
+		var held []*actor.AppendFuture
+		for _, id := range names("e", 5) {
+			held = append(held, l.Append(t.Context(), ref, entry(id)))
+			began := time.Now()
+			_, err := l.Append(t.Context(), workspace.Ref{Tenant: "t", Workspace: "free"}, entry(id)).Await(t.Context())
+			must(t, err)
+			if took := time.Since(began); took > 50*time.Millisecond {
+				t.Errorf("an append to another workspace took %v", took)
+			}
+		}
+		for i, f := range held {
+			out, err := f.Await(t.Context())
+			must(t, err)
+			if out[0].Seq != int64(i+2) {
+				t.Errorf("append %d is at %d", i, out[0].Seq)
+			}
 		}
 	})
 }

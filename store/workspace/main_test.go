@@ -63,6 +63,14 @@ func entry(id string) workspace.Entry {
 // name numbers ids so that they sort.
 func name(prefix string, i int) string { return fmt.Sprintf("%s%05d", prefix, i) }
 
+func names(prefix string, n int) []string {
+	ids := make([]string, n)
+	for i := range ids {
+		ids[i] = name(prefix, i)
+	}
+	return ids
+}
+
 func must(t testing.TB, err error) {
 	t.Helper()
 	if err != nil {

@@ -26,12 +26,12 @@ type options struct {
 // function must be safe for concurrent use.
 func WithClock(now func() time.Time) Option { return func(o *options) { o.clock = now } }
 
-// WithPollInterval sets how often subscriptions poll for events from other processes. The default
-// is 0.5 s. One query serves all of the store's subscriptions. Events appended through this store
-// are delivered immediately.
+// WithPollInterval sets how often subscriptions and consumers poll for writes of other processes.
+// The default is 0.5 s. One query serves all of them. Events appended through this store need no
+// poll.
 func WithPollInterval(d time.Duration) Option { return func(o *options) { o.poll = d } }
 
-// WithNotifications lets writes wake the subscriptions of other processes, which then
+// WithNotifications lets appends wake the subscriptions and consumers of other processes, which then
 // need not wait for the poll interval. All processes have to set it. Engines that
 // cannot notify (see [engine.Notifier]) ignore it.
 func WithNotifications() Option { return func(o *options) { o.notify = true } }

@@ -3,6 +3,7 @@ package workspace_test
 import (
 	"context"
 	"strings"
+	"sync"
 	"testing"
 	"time"
 
@@ -18,7 +19,9 @@ type link struct {
 	engine.Engine
 	latency, perByte time.Duration
 	maxBytes         int // 0 means no limit
-	mostRows         int // in one response that has arrived
+
+	mu                  sync.Mutex
+	mostRows, mostBytes int // in one response that has arrived
 }
 
 func (l *link) Query(ctx context.Context, level engine.Consistency, stmts []engine.Statement) ([]engine.Result, error) {
@@ -26,9 +29,10 @@ func (l *link) Query(ctx context.Context, level engine.Consistency, stmts []engi
 	if err != nil {
 		return nil, err
 	}
-	bytes := 0
-	for i := range results[0].Len() {
-		for _, v := range results[0].Row(i) {
+	bytes, rows := 0, 0
+	for _, res := range results {
+		rows = max(rows, res.Len())
+		for _, v := range res.Values {
 			bytes += v.Size()
 		}
 	}
@@ -38,7 +42,9 @@ func (l *link) Query(ctx context.Context, level engine.Consistency, stmts []engi
 	if !retry.Sleep(ctx, l.latency+time.Duration(bytes)*l.perByte) {
 		return nil, &engine.Error{Op: "query", Outcome: engine.NotApplied, Reason: engine.ErrUnavailable, Err: ctx.Err()}
 	}
-	l.mostRows = max(l.mostRows, results[0].Len())
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	l.mostRows, l.mostBytes = max(l.mostRows, rows), max(l.mostBytes, bytes)
 	return results, nil
 }
 
@@ -60,14 +66,14 @@ func behindLink(t *testing.T, l *link, large, small int) *workspace.Store {
 func TestPagesShrinkAndGrowAgain(t *testing.T) {
 	testkit.Slow(t)
 	const large, small = 40, 1200
-	for name, l := range map[string]link{
+	for name, l := range map[string]*link{
 		"too large":    {maxBytes: 200_000},
 		"too slow":     {perByte: 20 * time.Microsecond},
 		"high latency": {latency: 6 * time.Second},
 	} {
 		t.Run(name, func(t *testing.T) {
 			faketime.Test(t, func(t *testing.T) {
-				s := behindLink(t, &l, large, small)
+				s := behindLink(t, l, large, small)
 				seq, last := int64(0), time.Now()
 				for e, err := range s.Subscribe(t.Context(), ref, 0) {
 					must(t, err)

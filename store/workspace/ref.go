@@ -30,6 +30,9 @@ func (r Ref) check() error {
 	return cmp.Or(checkName("Ref.Tenant", r.Tenant), checkName("Ref.Workspace", r.Workspace))
 }
 
+// digest stands for the workspace in rows that must not have its name. No lease has the empty key.
+func (r Ref) digest() string { return LeaseName(r, "") }
+
 func (r Ref) compare(other Ref) int {
 	return cmp.Or(strings.Compare(r.Tenant, other.Tenant), strings.Compare(r.Workspace, other.Workspace))
 }

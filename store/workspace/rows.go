@@ -28,6 +28,14 @@ func (r *rows) next() bool {
 	return true
 }
 
+// first moves to the row of a result that must have one.
+func (r *rows) first() {
+	if !r.next() {
+		r.err = errProtocol("query", engine.NotApplied, "a row is missing")
+		r.row = make([]engine.Value, len(r.res.Columns))
+	}
+}
+
 func (r *rows) value(name string) engine.Value {
 	if i := r.res.Column(name); i >= 0 {
 		return r.row[i]

@@ -1,7 +1,6 @@
 package workspace
 
 import (
-	"fmt"
 	"slices"
 
 	"github.com/quorate/quorate/internal/base/heldup"
@@ -23,7 +22,9 @@ func (a *applier) applyAll(index []int) {
 			if a.handoff == nil {
 				later = append(later, p)
 			} else if !a.handoff(p.index, p.stage) {
-				a.failDeferred(p.index)
+				for _, at := range p.index { // too many appends are waiting
+					a.fail(at, a.deferReason)
+				}
 			}
 		}
 		if len(later) == 0 {
@@ -49,7 +50,9 @@ func (a *applier) splitDeferred() (parts []part) {
 		of[ref] = append(of[ref], at)
 	}
 	if len(refs) == 1 {
-		return []part{{a.deferred, a.stage.AfterIsolation(a.deferReason)}}
+		next := a.stage.AfterIsolation(a.deferReason)
+		next.MustWait = a.deferReason == errHeld // unlike a lock, a hold soon ends
+		return []part{{a.deferred, next}}
 	}
 	for _, refs := range heldup.Split(refs) {
 		p := part{stage: a.stage.AfterSplit(a.deferReason)}
@@ -59,15 +62,4 @@ func (a *applier) splitDeferred() (parts []part) {
 		parts = append(parts, p)
 	}
 	return parts
-}
-
-// failDeferred fails appends that may not wait any longer. The outcome is unknown if an earlier response was lost.
-func (a *applier) failDeferred(index []int) {
-	for _, at := range index {
-		if a.all[at].uncertain {
-			a.unknown([]int{at}, a.deferReason)
-		} else {
-			a.report(at, fmt.Errorf("append to workspace %v: %w", a.all[at].ref, a.deferReason))
-		}
-	}
 }

@@ -32,7 +32,9 @@ type Store struct {
 
 	warned     atomic.Int64 // when checkTime logged last, by the process's clock
 	queues     turns.Queues[Ref]
+	holds      sightings
 	watch      watch
+	consumers  atomic.Int64 // calls of Consume
 	leases     lazyProvider
 	statistics *statistics.Guard
 	stats      struct{ reruns, conflicts, unknown, recovered, polls atomic.Uint64 }
@@ -89,15 +91,15 @@ func New(ctx context.Context, eng engine.Engine, opts ...Option) (*Store, error)
 	return s, nil
 }
 
-// Close ends all subscriptions with [ErrClosed], and waits for the store's goroutines. Lease
-// methods fail afterwards, and held leases expire normally. Other methods keep working, because the
-// engine stays open. It is safe to call Close more than once.
+// Close ends all subscriptions and consumers with [ErrClosed], and waits for the store's goroutines.
+// Lease methods fail afterwards, and held leases expire normally. Other methods keep working, because
+// the engine stays open. It is safe to call Close more than once.
 func (s *Store) Close() error {
 	s.closeOnce.Do(func() {
 		s.watch.mu.Lock()
-		s.stop() // no poller begins after this
+		s.stop() // no goroutine of the watch begins after this
 		s.watch.mu.Unlock()
-		s.watch.poller.Wait()
+		s.watch.goroutines.Wait()
 		s.leases.close()
 		s.statistics.Close()
 	})
@@ -153,41 +155,43 @@ func (s *Store) checkTime(ref Ref, us int64) {
 	}
 }
 
-// query runs statements on one snapshot and checks that there is a result for each.
+// query runs the store's own statements on one snapshot.
 func (s *Store) query(ctx context.Context, level engine.Consistency, stmts ...engine.Statement) ([]engine.Result, error) {
-	results, err := s.eng.Query(enginectx.ByIndex.Mark(ctx), level, stmts)
+	return s.queryAny(enginectx.ByIndex.Mark(ctx), level, stmts...)
+}
+
+// queryAny runs statements that may be the application's, and checks that there is a result for each.
+func (s *Store) queryAny(ctx context.Context, level engine.Consistency, stmts ...engine.Statement) ([]engine.Result, error) {
+	results, err := s.eng.Query(ctx, level, stmts)
 	if err == nil && len(results) != len(stmts) {
 		err = errResults("query", engine.NotApplied)
 	}
 	return results, err
 }
 
-// write sends a statement that does no harm when it is applied twice, until its outcome
-// is definite.
-func (s *Store) write(ctx context.Context, what string, ref Ref, stmt engine.Statement) error {
-	if err := s.Outside(ctx); err != nil {
-		return err
-	}
+// write sends statements that do no harm when they are applied twice, until their outcome
+// is definite. It returns no results if those were lost.
+func (s *Store) write(ctx context.Context, ref Ref, stmts ...engine.Statement) ([]engine.Result, error) {
 	ctx, cancel := context.WithTimeoutCause(ctx, s.timeout, failure.ErrTimeout)
 	defer cancel()
 	uncertain, stage := false, heldup.Stage{State: heldup.First}
 	for pause := retry.Pauses(); ; {
-		_, err := s.eng.Exec(enginectx.ByIndex.Mark(heldup.With(ctx, stage, nil)), []engine.Statement{stmt})
+		results, err := s.eng.Exec(enginectx.ByIndex.Mark(heldup.With(ctx, stage, nil)), stmts)
 		definite := engine.OutcomeOf(err) == engine.NotApplied
 		switch {
 		case engine.OutcomeOf(err) == engine.Applied:
-			return nil
+			return results, nil
 		case errors.Is(err, engine.ErrLocked) && ctx.Err() == nil:
 			stage = stage.AfterIsolation(err)
 			continue // a transaction holds the workspace; waiting for it was the pause
 		case definite && !uncertain:
-			return fmt.Errorf("%s of workspace %v: %w", what, ref, err)
+			return nil, err
 		case !definite:
 			s.stats.unknown.Add(1)
 			uncertain = true
 		}
 		if failure.Refused(err) || errors.Is(err, ErrClosed) || !retry.Sleep(ctx, pause.NextBackOff()) {
-			return &UnknownError{Ref: ref, Err: failure.WithEnd(ctx, err)}
+			return nil, &UnknownError{Ref: ref, Err: failure.WithEnd(ctx, err)}
 		}
 	}
 }

@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"time"
 
 	"github.com/quorate/quorate/internal/base/enginectx"
 	"github.com/quorate/quorate/internal/base/failure"
@@ -34,8 +33,8 @@ import (
 // connection on PostgreSQL, and the write lock on SQLite.
 //
 // If ctx ends before the commit is sent, nothing is applied. Transact can fail with [ErrInvalid],
-// [ErrConflict], [ErrUnavailable], [ErrClosed], an [engine.StatementError], the context's error, or
-// an [*UnknownError] for [Store.Resolve].
+// [ErrConflict], [ErrErased], [ErrUnavailable], [ErrClosed], an [engine.StatementError], the
+// context's error, or an [*UnknownError] for [Store.Resolve].
 //
 // # On rqlite
 //
@@ -51,8 +50,9 @@ import (
 //
 // # On PostgreSQL
 //
-// The server aborts the transaction if the process is frozen for 10 to 15 s, and its writes then
-// fail. A transaction without writes returns what it read before the freeze.
+// Appends to the workspace wait while fn runs. The server aborts the transaction if the process is
+// frozen for 10 to 15 s, and its writes then fail. A transaction without writes returns what it read
+// before the freeze.
 func (s *Store) Transact(ctx context.Context, ref Ref, fn func(ctx context.Context, tx *Tx) error) error {
 	if err := ref.check(); err != nil {
 		return err
@@ -89,15 +89,11 @@ func wrap(ref Ref, err error) error { return fmt.Errorf("transact on workspace %
 // locked runs a transaction where the engine has interactive ones: the workspace's row is
 // locked from before the first read to the end.
 func (s *Store) locked(ctx context.Context, ref Ref, fn func(context.Context, *Tx) error) error {
-	tx, results, err := s.lock(ctx, ref)
+	tx, base, err := s.lockUnheld(ctx, ref)
 	if err != nil {
 		return wrap(ref, err)
 	}
 	defer tx.Rollback()
-	base, err := rowOf(results[1:])
-	if err != nil {
-		return wrap(ref, err)
-	}
 	t := newTx(s, ref, base)
 	t.fetch = tx.Exec
 	if err := s.call(ctx, t, fn); err != nil || !t.dirty() {
@@ -105,7 +101,7 @@ func (s *Store) locked(ctx context.Context, ref Ref, fn func(context.Context, *T
 	}
 	c := t.commit(true)
 	s.statistics.Wrote(len(c.stmts) + c.events)
-	results, err = tx.Exec(enginectx.ByIndex.Mark(ctx), c.stmts)
+	results, err := tx.Exec(enginectx.ByIndex.Mark(ctx), c.stmts)
 	if err == nil && len(results) != len(c.stmts) {
 		err = errResults("exec", engine.NotApplied)
 	}
@@ -122,6 +118,27 @@ func (s *Store) locked(ctx context.Context, ref Ref, fn func(context.Context, *T
 	}
 	s.announce(c, results)
 	return nil
+}
+
+// lockUnheld locks the workspace's row once no consumer or erasure has a hold on it.
+func (s *Store) lockUnheld(ctx context.Context, ref Ref) (engine.Tx, snapshot, error) {
+	for {
+		tx, results, err := s.lock(ctx, ref)
+		if err != nil {
+			return nil, snapshot{}, err
+		}
+		row, err := rowOf(results[1:])
+		if err == nil && !row.isErasing() && !s.holds.isHeld(row) {
+			return tx, row, nil
+		}
+		tx.Rollback()
+		if err == nil {
+			_, _, err = s.begin(ctx, ref, &holder{}, 0)
+		}
+		if err != nil {
+			return nil, snapshot{}, err
+		}
+	}
 }
 
 // lock begins a transaction that holds the workspace's row, and reads that. It does not keep a
@@ -146,15 +163,14 @@ func (s *Store) lock(ctx context.Context, ref Ref) (engine.Tx, []engine.Result, 
 
 // optimistic runs a transaction where the engine has no interactive ones.
 func (s *Store) optimistic(ctx context.Context, ref Ref, fn func(context.Context, *Tx) error) error {
-	var h holdWatch
+	var h holder
 	defer s.release(ctx, ref, &h)
 	pause := retry.Pauses()
 	for run := 1; ; run++ {
-		base, err := s.awaitRow(ctx, ref, &h)
+		base, _, err := s.begin(ctx, ref, &h, run-1)
 		if err != nil {
 			return wrap(ref, err)
 		}
-		began := time.Now()
 		done, err := s.attempt(ctx, ref, base, &h, fn)
 		if done || err != nil {
 			return err
@@ -164,11 +180,9 @@ func (s *Store) optimistic(ctx context.Context, ref Ref, fn func(context.Context
 			s.stats.conflicts.Add(1)
 			return &ConflictError{Ref: ref, Attempts: run}
 		}
-		if run > 2 { // others were held back, so fn takes long or a node lags
+		if run > conflictsBeforeHold { // others were held back, so fn takes long or a node lags
+			s.release(ctx, ref, &h)
 			retry.Sleep(ctx, pause.NextBackOff())
-		}
-		if run >= 2 {
-			s.hold(ctx, ref, &h, time.Since(began))
 		}
 	}
 }
@@ -179,11 +193,11 @@ func (s *Store) optimistic(ctx context.Context, ref Ref, fn func(context.Context
 // The workspace's row was read linearizably, and every later read is checked to be of the
 // same revision. So what fn has seen was true at one moment after Transact began, which is
 // enough for a transaction that writes nothing.
-func (s *Store) attempt(ctx context.Context, ref Ref, base snapshot, h *holdWatch, fn func(context.Context, *Tx) error) (done bool, err error) {
+func (s *Store) attempt(ctx context.Context, ref Ref, base snapshot, h *holder, fn func(context.Context, *Tx) error) (done bool, err error) {
 	moved := false
 	t := newTx(s, ref, base)
 	t.fetch = func(ctx context.Context, stmts []engine.Statement) ([]engine.Result, error) {
-		results, err := s.query(ctx, engine.Weak, append([]engine.Statement{{SQL: sqlRow, Args: args(ref)}}, stmts...)...)
+		results, err := s.queryAny(ctx, engine.Weak, append([]engine.Statement{{SQL: sqlRow, Args: args(ref)}}, stmts...)...)
 		if err != nil {
 			return nil, err
 		}
@@ -200,6 +214,7 @@ func (s *Store) attempt(ctx context.Context, ref Ref, base snapshot, h *holdWatc
 		return results[1:], nil
 	}
 	err = s.call(ctx, t, fn)
+	h.sparesAppends = h.sparesAppends && !t.sawEnd
 	switch {
 	case moved:
 		return false, nil

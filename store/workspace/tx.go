@@ -11,8 +11,8 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// Tx is a transaction on one workspace. Use it only in the function passed to [Store.Transact], and
-// only on that goroutine. Afterwards, its methods fail with [ErrTxDone].
+// Tx is a transaction on one workspace. Use it only in the function passed to [Store.Transact] or
+// [Store.Consume], and only on that goroutine. Afterwards, its methods fail with [ErrTxDone].
 //
 // Writes are buffered until the function returns, but reads see the transaction's own events and
 // documents. Only methods that take a context may block. If a method rejects its input, the
@@ -37,6 +37,8 @@ type Tx struct {
 // snapshot is a workspace's row. All is zero if there is none.
 type snapshot struct {
 	revision, seq, ts int64
+	token             string // of the last write
+	lineage           string // see sqlRow
 	hold              string
 	holdFor           time.Duration
 }
@@ -46,7 +48,16 @@ func rowOf(results []engine.Result) (snapshot, error) {
 	if !r.next() {
 		return snapshot{}, nil
 	}
-	return snapshot{r.int("revision"), r.int("head_seq"), r.int("head_ts"), r.text("hold"), time.Duration(r.int("hold_us")) * time.Microsecond}, r.err
+	row := snapshot{
+		revision: r.int("revision"),
+		seq:      r.int("head_seq"),
+		ts:       r.int("head_ts"),
+		token:    r.text("token"),
+		lineage:  r.text("lineage"),
+		hold:     r.text("hold"),
+		holdFor:  time.Duration(r.int("hold_us")) * time.Microsecond,
+	}
+	return row, r.err
 }
 
 func newTx(s *Store, ref Ref, base snapshot) *Tx {
@@ -87,8 +98,8 @@ func (t *Tx) Query(ctx context.Context, stmts ...engine.Statement) ([]engine.Res
 // log. It does not block. The statements run in order at commit, after the transaction's other
 // writes, and take effect exactly once or not at all.
 //
-// Only this workspace's transactions should write the affected rows, because on rqlite nothing
-// protects them from other writers.
+// Only this workspace's transactions should write the affected rows, because on rqlite and in
+// [Store.Consume] nothing protects them from other writers.
 func (t *Tx) Exec(stmts ...engine.Statement) error {
 	if err := t.usable(); err != nil {
 		return err
@@ -118,25 +129,23 @@ func (t *Tx) Append(ctx context.Context, entries ...Entry) error {
 	}
 	records := make([]record, len(entries))
 	eventIDs := make([]string, len(entries))
-	index := make(map[string]int, len(entries))
+	given := make(map[string]bool, len(entries))
 	for i, e := range entries {
 		r, err := encode(e)
 		if err != nil {
 			return err
 		}
-		_, twice := index[e.ID]
-		if _, own := t.logIDs[e.ID]; own || twice {
+		if _, own := t.logIDs[e.ID]; own || given[e.ID] {
 			return &DuplicateError{ID: e.ID}
 		}
-		records[i], eventIDs[i], index[e.ID] = r, e.ID, i
+		records[i], eventIDs[i], given[e.ID] = r, e.ID, true
 	}
 	there, err := t.find(ctx, eventIDs)
 	if err != nil {
 		return err
 	}
 	if len(there) > 0 {
-		e := there[0]
-		return &DuplicateError{ID: e.ID, Envelope: e.Envelope, Same: e.same(&records[index[e.ID]])}
+		return duplicateError(records, there)
 	}
 	if t.logIDs == nil {
 		t.logIDs = make(map[string]struct{}, len(entries))

@@ -1,290 +1,161 @@
 package workspace
 
 import (
+	"cmp"
 	"context"
-	"errors"
-	"slices"
-	"strconv"
-	"strings"
 	"sync"
 	"time"
 
-	"github.com/quorate/quorate/internal/base/bell"
 	"github.com/quorate/quorate/internal/base/retry"
-	"github.com/quorate/quorate/internal/base/topic"
 	"github.com/quorate/quorate/store/engine"
 )
 
-// watch knows how far the logs with subscriptions have grown, and wakes the subscriptions
-// that wait for more. This store reports its own commits to it. One goroutine finds those
-// of other processes: it runs only while a subscription waits, and asks for all of their
-// logs in one query.
+// watch wakes the subscriptions and consumers that wait for a workspace to change. This store
+// reports its own writes to it. One goroutine finds those of other processes: it runs only while
+// somebody waits, and asks for the rows of all their workspaces in one query.
+//
+// It compares rows for any difference, because a log also gets shorter: by an erasure, or when the
+// database loses commits.
 type watch struct {
-	mu      sync.Mutex
-	logs    map[Ref]*watched
-	polling bool
-	poller  sync.WaitGroup
-	failed  error         // what ended the poller, for the subscriptions that wait
-	kick    chan struct{} // holds a notification that the poller has not seen
-	notice  sync.Once     // logs that notifications cannot work
+	mu         sync.Mutex
+	logs       map[interest]*watched
+	polling    bool
+	polls      uint64
+	tails      tails
+	goroutines sync.WaitGroup
+	kick       chan struct{} // holds a notification that the poller has not seen
+	notice     sync.Once     // logs that notifications cannot work
 }
 
-// watched is a log with subscriptions.
+// interest is a log, and for consumers also the documents, which have their positions.
+type interest struct {
+	ref          Ref
+	hasDocuments bool
+}
+
+// differs reports whether something of interest lies between two versions of the workspace's row.
+func (in interest) differs(a, b snapshot) bool {
+	logDiffers := a.seq != b.seq || a.ts != b.ts || a.isErasing() != b.isErasing()
+	return logDiffers || in.hasDocuments && a.token != b.token
+}
+
+// watched is an interest that subscriptions or consumers have.
 type watched struct {
-	head        int64 // as far as is known
-	subscribers int
-	waiting     int           // of the subscribers
-	changed     chan struct{} // closed when head rises; nil if none waits
+	interest
+	followers int
+	writes    uint64                  // by this store
+	waiters   map[chan error]snapshot // with the row that each has read last
+	reads     sharedReads
 }
 
-// join announces a subscription. From then on no commit goes unnoticed.
-func (w *watch) join(ref Ref) *watched {
+// moment is what the watch had counted when a read began.
+type moment struct{ writes, polls uint64 }
+
+// join announces a subscription or consumer. From then on no commit goes unnoticed.
+func (w *watch) join(in interest) *watched {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	if w.logs == nil {
-		w.logs = make(map[Ref]*watched)
+		w.logs = make(map[interest]*watched)
 	}
-	l := w.logs[ref]
+	l := w.logs[in]
 	if l == nil {
-		l = &watched{}
-		w.logs[ref] = l
+		l = &watched{interest: in, waiters: make(map[chan error]snapshot)}
+		w.logs[in] = l
 	}
-	l.subscribers++
+	l.followers++
 	return l
 }
 
-func (w *watch) leave(ref Ref, l *watched) {
+func (w *watch) leave(l *watched) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	l.subscribers--
-	if l.subscribers == 0 {
-		delete(w.logs, ref)
+	l.followers--
+	if l.followers == 0 {
+		delete(w.logs, l.interest)
 	}
 }
 
-// head returns how far a log is known to go.
-func (w *watch) head(l *watched) int64 {
+func (w *watch) now(l *watched) moment {
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	return l.head
+	return moment{l.writes, w.polls}
 }
 
-// raise reports that a log goes at least as far as head.
-func (w *watch) raise(ref Ref, head int64) {
+// wrote reports a write of this store.
+func (w *watch) wrote(ref Ref, changedLog bool) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	l := w.logs[ref]
-	if l == nil || head <= l.head {
-		return
-	}
-	l.head = head
-	l.wake()
-}
-
-func (l *watched) wake() {
-	if l.changed != nil {
-		close(l.changed)
-		l.changed = nil
+	for _, hasDocuments := range []bool{false, true} {
+		if l := w.logs[interest{ref, hasDocuments}]; l != nil && (changedLog || hasDocuments) {
+			l.writes++
+			l.wakeAll(nil)
+		}
 	}
 }
 
-// wait returns nil once the log is known to go beyond cursor. It returns an error when ctx or
-// the store ends, or when the poller met an error that does not pass.
-func (s *Store) wait(ctx context.Context, l *watched, cursor int64) error {
+func (l *watched) wakeAll(err error) {
+	for woken := range l.waiters {
+		woken <- err
+	}
+	clear(l.waiters)
+}
+
+// wait returns nil once the workspace may differ from the row that a read has shown. It returns an
+// error when ctx or the store ends, or when the poller met an error that does not pass.
+func (s *Store) wait(ctx context.Context, l *watched, began moment, row snapshot) error {
+	woken := s.addWaiter(l, began, row)
+	var err error
+	select {
+	case err = <-woken:
+	case <-ctx.Done():
+	case <-s.closing.Done():
+	}
+	s.watch.mu.Lock()
+	defer s.watch.mu.Unlock()
+	delete(l.waiters, woken)
+	return cmp.Or(s.ended(ctx), err)
+}
+
+func (s *Store) addWaiter(l *watched, began moment, row snapshot) chan error {
 	w := &s.watch
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	l.waiting++
-	defer func() { l.waiting-- }()
-	for l.head <= cursor {
-		if !w.polling && s.closing.Err() == nil {
-			w.polling, w.failed = true, nil
-			w.poller.Go(s.pollHeads)
-		}
-		if l.changed == nil {
-			l.changed = make(chan struct{})
-		}
-		changed := l.changed
-		w.mu.Unlock()
-		select {
-		case <-changed:
-		case <-ctx.Done():
-		case <-s.closing.Done():
-		}
-		w.mu.Lock()
-		if err := s.ended(ctx); err != nil {
-			return err
-		}
-		if w.failed != nil {
-			return w.failed
-		}
+	woken := make(chan error, 1)
+	if l.writes != began.writes {
+		woken <- nil
+		return woken
 	}
-	return nil
+	l.waiters[woken] = row
+	if len(l.waiters) == l.followers {
+		l.reads.forget()
+	}
+	if !w.polling && s.closing.Err() == nil {
+		w.polling = true
+		w.goroutines.Go(s.pollHeads)
+	}
+	if s.notify != nil && w.polls != began.polls { // that poll may have used up a notification for this log
+		s.kick()
+	}
+	return woken
 }
 
-// ended is why a subscription has to end, or nil.
+// pause waits for a time, or until ctx or the store ends.
+func (s *Store) pause(ctx context.Context, d time.Duration) {
+	select {
+	case <-time.After(d):
+	case <-ctx.Done():
+	case <-s.closing.Done():
+	}
+}
+
+// ended is why a subscription or consumer has to end, or nil.
 func (s *Store) ended(ctx context.Context) error {
 	if ctx.Err() != nil {
 		return retry.Ended(ctx)
 	}
 	if s.closing.Err() != nil {
-		return &engine.Error{Op: "subscribe", Outcome: engine.NotApplied, Reason: ErrClosed}
+		return &engine.Error{Op: "read", Outcome: engine.NotApplied, Reason: ErrClosed}
 	}
 	return nil
-}
-
-// channel carries the notifications for all workspaces. They say only that it is worth
-// looking.
-const channel = topic.WorkspaceChannel
-
-// pollHeads looks for events of other processes, in intervals, until no subscription waits.
-func (s *Store) pollHeads() {
-	w := &s.watch
-	ctx, stop := context.WithCancel(s.closing)
-	var listener sync.WaitGroup
-	defer listener.Wait()
-	defer stop()
-	if s.notify != nil {
-		listener.Go(func() { s.listen(ctx) })
-	}
-	for {
-		s.pollPause()
-		w.mu.Lock()
-		refs := make([]Ref, 0, len(w.logs))
-		for ref, l := range w.logs {
-			if l.waiting > 0 {
-				refs = append(refs, ref)
-			}
-		}
-		if len(refs) == 0 || s.closing.Err() != nil {
-			w.polling = false
-			w.mu.Unlock()
-			return
-		}
-		w.mu.Unlock()
-		err := s.pollOnce(refs)
-		switch {
-		case err == nil:
-		case !mayPass(err):
-			w.fail(err)
-			return
-		case s.notify != nil:
-			// The notification is used up and does not come again.
-			retry.Sleep(s.closing, s.outagePause())
-			s.kick()
-		}
-	}
-}
-
-// pollPause waits for the next poll: an interval or, after a notification, at least a
-// fiftieth of it (50 ms at most), so that many notifications cause one poll.
-func (s *Store) pollPause() {
-	least := min(s.poll/50, 50*time.Millisecond)
-	retry.Sleep(s.closing, least)
-	t := time.NewTimer(s.poll - least)
-	defer t.Stop()
-	select {
-	case <-t.C:
-	case <-s.watch.kick:
-	case <-s.closing.Done():
-	}
-}
-
-// listen turns notifications into kicks while the poller runs. If listening fails,
-// it tries again after ever longer pauses.
-func (s *Store) listen(ctx context.Context) {
-	least := max(s.poll, time.Second)
-	pause := least
-	for {
-		began := time.Now()
-		err := s.notify.Listen(ctx, channel, s.kick)
-		if ctx.Err() != nil || errors.Is(err, engine.ErrClosed) {
-			return
-		}
-		if errors.Is(err, errors.ErrUnsupported) {
-			s.watch.notice.Do(func() { s.log.Info("workspace: notifications are not available; polling instead", "reason", err) })
-			return
-		}
-		s.log.Warn("workspace: listening for notifications failed; polling until it works again", "error", err)
-		if time.Since(began) > pause {
-			pause = least
-		}
-		if !retry.Sleep(ctx, pause) {
-			return
-		}
-		pause = max(least, min(2*pause, time.Minute))
-	}
-}
-
-// kick makes the poller look soon.
-func (s *Store) kick() {
-	bell.Ring(s.watch.kick)
-}
-
-// outagePause is the pause after a failure that may pass.
-func (s *Store) outagePause() time.Duration { return min(s.poll, time.Second) }
-
-// mayPass reports whether the database may be able to answer later.
-func mayPass(err error) bool {
-	if errors.Is(err, engine.ErrClosed) {
-		return false
-	}
-	return errors.Is(err, engine.ErrUnavailable) || errors.Is(err, context.DeadlineExceeded)
-}
-
-// fail wakes all subscriptions that wait, with what ended the poller. The next one that waits
-// starts another poller.
-func (w *watch) fail(err error) {
-	w.mu.Lock()
-	defer w.mu.Unlock()
-	w.polling, w.failed = false, err
-	for _, l := range w.logs {
-		l.wake()
-	}
-}
-
-// pollOnce asks for the heads of logs.
-func (s *Store) pollOnce(refs []Ref) error {
-	ctx, cancel := context.WithTimeout(s.closing, max(s.poll, 10*time.Second))
-	defer cancel()
-	s.stats.polls.Add(1)
-	results, err := s.query(ctx, engine.Weak, headStatements(refs)...)
-	if err != nil {
-		return err
-	}
-	for i := range results {
-		r := rows{res: &results[i]}
-		for r.next() {
-			s.watch.raise(Ref{Tenant: r.text("tenant_id"), Workspace: r.text("workspace_id")}, r.int("head_seq"))
-		}
-		if r.err != nil {
-			return r.err
-		}
-	}
-	return nil
-}
-
-// headStatements ask for the heads of logs, in lists of a few sizes, as [list] does.
-func headStatements(refs []Ref) []engine.Statement {
-	var stmts []engine.Statement
-	for part := range slices.Chunk(refs, maxList) {
-		n := 1
-		for n < len(part) {
-			n *= 2
-		}
-		var b strings.Builder
-		a := make([]engine.Value, 0, 2*n)
-		b.WriteString("WITH q(tenant_id,workspace_id) AS (VALUES ")
-		for i := range n {
-			ref := part[min(i, len(part)-1)]
-			if i > 0 {
-				b.WriteByte(',')
-			}
-			b.WriteString("(?" + strconv.Itoa(2*i+1) + ",?" + strconv.Itoa(2*i+2) + ")")
-			a = append(a, engine.Text(ref.Tenant), engine.Text(ref.Workspace))
-		}
-		b.WriteString(") SELECT w.tenant_id AS tenant_id,w.workspace_id AS workspace_id,w.head_seq AS head_seq FROM q CROSS JOIN quorate_ws_workspaces w WHERE w.tenant_id=q.tenant_id AND w.workspace_id=q.workspace_id")
-		stmts = append(stmts, engine.Statement{SQL: b.String(), Args: a})
-	}
-	return stmts
 }

@@ -2034,7 +2034,12 @@ INSERT INTO quorate_ws_commits(tenant_id,workspace_id,revision,token) VALUES(?1,
 
 -- INSERT quorate_ws_cursors
 INSERT INTO quorate_ws_cursors(tenant_id,workspace_id,name,seq)
-VALUES(?1,?2,?3,?4)
+SELECT ?1,?2,?5,?4
+WHERE NOT (
+  EXISTS(SELECT 1 FROM quorate_ws_workspaces WHERE tenant_id=?1 AND workspace_id=?2 AND hold='erasing')
+    OR coalesce((SELECT seq FROM quorate_ws_cursors WHERE tenant_id='' AND workspace_id=?3 AND name='erasures'),0)>0
+      AND NOT EXISTS(SELECT 1 FROM quorate_ws_workspaces WHERE tenant_id=?1 AND workspace_id=?2 AND head_seq>=?4)
+)
 ON CONFLICT(tenant_id,workspace_id,name) DO UPDATE
 SET seq=excluded.seq
 WHERE quorate_ws_cursors.seq<excluded.seq;
@@ -2354,6 +2359,17 @@ SELECT version AS version FROM quorate_schema WHERE id=1;
 -- SELECT quorate_ws_commits
 SELECT 1 AS one FROM quorate_ws_commits WHERE 1=0;
 
+-- SELECT quorate_ws_commits
+SELECT revision AS revision,head_seq AS head_seq,head_ts AS head_ts,token AS token,hold AS hold,hold_us AS hold_us,
+  coalesce(
+    (SELECT c.token FROM quorate_ws_commits c WHERE c.tenant_id=?1 AND c.workspace_id=?2 AND c.revision=w.revision),''
+  )||coalesce(
+    (SELECT e.token||CAST(e.ts AS TEXT) FROM quorate_ws_events e WHERE e.tenant_id=?1 AND e.workspace_id=?2 AND e.seq=w.head_seq),
+      ''
+  ) AS lineage
+FROM quorate_ws_workspaces w
+WHERE tenant_id=?1 AND workspace_id=?2;
+
 -- SELECT quorate_ws_cursors
 SELECT 1 AS one FROM quorate_ws_cursors WHERE 1=0;
 
@@ -2379,6 +2395,12 @@ SELECT name AS name,body AS body FROM quorate_ws_documents WHERE tenant_id=?1 AN
 
 -- SELECT quorate_ws_events
 SELECT 1 AS one FROM quorate_ws_events WHERE 1=0;
+
+-- SELECT quorate_ws_events
+SELECT coalesce(
+  (SELECT e.token||CAST(e.ts AS TEXT) FROM quorate_ws_events e WHERE e.tenant_id=?1 AND e.workspace_id=?2 AND e.seq=?4),''
+) AS stamp,
+  coalesce((SELECT seq FROM quorate_ws_cursors WHERE tenant_id='' AND workspace_id=?3 AND name='erasures'),0) AS erasures;
 
 -- SELECT quorate_ws_events
 SELECT seq AS seq,ts AS ts,zone AS zone,token AS token,event_id AS event_id,event_type AS event_type,headers AS headers,
@@ -2475,6 +2497,24 @@ FROM (SELECT DISTINCT unnest(ARRAY[?6])) k(value)
 WHERE true AND seq>?3 AND seq<?4
 ORDER BY seq
 LIMIT ?5;
+
+-- SELECT quorate_ws_events
+SELECT seq AS seq,ts AS ts,zone AS zone,token AS token,event_id AS event_id,event_type AS event_type,headers AS headers,
+  event AS event
+FROM quorate_ws_events CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+WHERE tenant_id=?1
+  AND workspace_id=?2
+  AND seq>?3
+  AND seq<=(
+    SELECT max(seq)
+    FROM (
+      SELECT seq,sum(octet_length(event)+octet_length(headers)) OVER (ORDER BY seq) AS total
+      FROM quorate_ws_events CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+      WHERE tenant_id=?1 AND workspace_id=?2 AND seq>?3 AND seq<=?4
+    ) totals
+    WHERE total<=?5 OR seq=?6
+  )
+ORDER BY seq;
 
 -- SELECT quorate_ws_events
 SELECT seq AS seq,ts AS ts,zone AS zone,token AS token,event_id AS event_id,event_type AS event_type,headers AS headers,
@@ -2851,16 +2891,12 @@ LIMIT ?4;
 SELECT 1 AS one FROM quorate_ws_workspaces WHERE 1=0;
 
 -- SELECT quorate_ws_workspaces
-SELECT revision AS revision,head_seq AS head_seq,head_ts AS head_ts,hold AS hold,hold_us AS hold_us
-FROM quorate_ws_workspaces
-WHERE tenant_id=?1 AND workspace_id=?2;
-
--- SELECT quorate_ws_workspaces
 SELECT tenant_id AS tenant_id,workspace_id AS workspace_id FROM quorate_ws_workspaces WHERE head_seq>0;
 
 -- SELECT quorate_ws_workspaces
 WITH q(tenant_id,workspace_id) AS (VALUES (?1,?2))
-SELECT w.tenant_id AS tenant_id,w.workspace_id AS workspace_id,w.head_seq AS head_seq
+SELECT w.tenant_id AS tenant_id,w.workspace_id AS workspace_id,w.head_seq AS head_seq,w.head_ts AS head_ts,w.token AS token,
+  w.hold AS hold
 FROM q CROSS JOIN quorate_ws_workspaces w
 WHERE w.tenant_id=q.tenant_id AND w.workspace_id=q.workspace_id;
 
@@ -3075,10 +3111,11 @@ UPDATE quorate_schedules SET fired=?2,claimed_by='' WHERE name=?1 AND fired>?3 A
 
 -- UPDATE quorate_ws_workspaces
 UPDATE quorate_ws_workspaces
-SET token=?3,hold='',head_seq=head_seq+?4,head_ts=CASE WHEN head_seq>0 AND (?4=0 OR head_ts>?5) THEN head_ts ELSE ?5 END
+SET token=?3,head_seq=head_seq+?4,head_ts=CASE WHEN head_seq>0 AND (?4=0 OR head_ts>?5) THEN head_ts ELSE ?5 END,
+  hold=CASE WHEN hold=?6 THEN '' ELSE hold END
 WHERE tenant_id=?1
   AND workspace_id=?2
-  AND hold IN ('',?6)
+  AND (hold IN ('',?6) OR substr(hold,1,1)='~')
   AND NOT EXISTS(
     SELECT 1
     FROM (SELECT DISTINCT unnest(ARRAY[?7])) k(value)
@@ -3094,7 +3131,7 @@ RETURNING head_seq,head_ts;
 
 -- UPDATE quorate_ws_workspaces
 UPDATE quorate_ws_workspaces
-SET token=?3,hold='',head_seq=head_seq+?4,head_ts=CASE WHEN head_seq>0 AND (?4=0 OR head_ts>?5) THEN head_ts ELSE ?5 END,
+SET token=?3,head_seq=head_seq+?4,head_ts=CASE WHEN head_seq>0 AND (?4=0 OR head_ts>?5) THEN head_ts ELSE ?5 END,hold='',
   revision=revision+1
 WHERE tenant_id=?1 AND workspace_id=?2
 RETURNING head_seq,head_ts;

@@ -13,6 +13,9 @@ import (
 type JobQuery struct {
 	// Prefix selects jobs whose id begins with this string, such as a tenant's prefix from [Under].
 	Prefix string
+	// RawPrefix lets [Fleet.CancelJobs] accept a Prefix that ends with a letter or digit. "customer/7" then also
+	// cancels the jobs of "customer/70".
+	RawPrefix bool
 	// States selects jobs that are in any of these states.
 	States []JobState
 	// Definition is the name of the job or workflow.
@@ -34,8 +37,8 @@ type JobQuery struct {
 	// NewestFirst sorts by time instead of by id, using the end time of finished jobs and the enqueue time of
 	// other jobs. A job that changes state while you page through such a list may be missed or listed twice.
 	NewestFirst bool
-	// Limit is the page size, 50 by default. It does not limit how many jobs [Fleet.RetryJobs] or
-	// [Fleet.CancelJobs] changes.
+	// Limit is the page size, 50 by default. [Fleet.RetryJobs] and [Fleet.CancelJobs] change all matching jobs,
+	// and so refuse a query with a Limit.
 	Limit int
 	// Cursor is the [JobPage.Next] of the previous page, or "" for the first page. Keep the rest of the query the
 	// same.

@@ -21,8 +21,7 @@ import (
 // work. To stop all work, use [Fleet.Pause].
 //
 // In the Limit that you pass, set Running, Rate (with its Per and Burst), or both. Whichever of Running and Rate
-// you omit is left unchanged. Per defaults to one second even if the limit in your code uses another period, in
-// which case a warning is logged.
+// you omit is left unchanged. You must set Per with Rate, unless the limit in your code counts by the second.
 //
 // SetLimit is safe to repeat, and records each change in the audit log. The error matches [store.ErrInvalid] if you
 // set Running or Rate when the limit in your code leaves that field unset, or if you name a group for a limit
@@ -70,7 +69,6 @@ func (f *Fleet) setLimit(ctx context.Context, name, group string, to Limit) (cha
 	if err := checkSetting(name, group, to, standing.Program); err != nil {
 		return false, err
 	}
-	f.warnOfOtherUnit(name, to, standing.Program)
 	n := to.numbers()
 	settings := make(map[string]record.LimitNumbers)
 	running := record.LimitNumbers{Running: n.Running}
@@ -95,17 +93,7 @@ func (f *Fleet) setLimit(ctx context.Context, name, group string, to Limit) (cha
 	return true, nil
 }
 
-// warnOfOtherUnit reports a rate that counts by the second only because it names no unit.
-func (f *Fleet) warnOfOtherUnit(name string, to Limit, program record.LimitNumbers) {
-	lacksUnit := to.Rate > 0 && to.Per == 0
-	if lacksUnit && program.Per != time.Second && f.options.news.IsNews("unit of "+name) {
-		f.options.log.Warn("fleet: a rate without a unit is set per second, but the program gives this limit another unit; "+
-			"name the one that you mean, in Limit.Per or as in rate=100/m",
-			"limit", name, "set", fmt.Sprint(to.Rate, "/", time.Second), "program", fmt.Sprint(program.Rate, "/", program.Per))
-	}
-}
-
-// checkSetting refuses numbers that would have no effect on a limit that the program has.
+// checkSetting refuses numbers that would have no effect on a limit that the program has, or that are ambiguous.
 func checkSetting(name, group string, to Limit, program record.LimitNumbers) error {
 	invalid := func(field, reason string) error { return &store.InvalidError{Field: field, Reason: reason} }
 	switch field := to.wrongField(); {
@@ -121,6 +109,8 @@ func checkSetting(name, group string, to Limit, program record.LimitNumbers) err
 		return invalid("Limit.Running", fmt.Sprintf("cannot be set, since the program gives the limit %q only a rate", name))
 	case to.Rate > 0 && program.Rate == 0:
 		return invalid("Limit.Rate", fmt.Sprintf("cannot be set, since the program gives the limit %q no rate", name))
+	case to.Rate > 0 && to.Per == 0 && program.Per != time.Second:
+		return invalid("Limit.Per", fmt.Sprintf("is missing, and the program gives the limit %q a rate per %v; name the unit, as in rate=100/m", name, program.Per))
 	}
 	return nil
 }

@@ -10,6 +10,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/admin/joblist"
 	"github.com/quorate/quorate/actor/fleet/internal/ops/oncall"
 	"github.com/quorate/quorate/actor/fleet/internal/report/words"
+	"github.com/quorate/quorate/internal/base/names"
 )
 
 // command is one of the program's commands.
@@ -42,7 +43,7 @@ var commands = []command{
 	{name: "top", does: "status, refreshed until you press q", run: top,
 		more: "The rate of events sent includes timers and messages.\nIf the output is not a terminal, it prints once."},
 	{name: "jobs", args: "[WORDS...]", does: "list jobs and runs; act on them with -retry, -cancel, -delete, -rerun", max: many, run: jobs,
-		flags: strings.Join(joblist.FilterFlags(), " ") + " limit retry cancel delete rerun rate yes",
+		flags: strings.Join(joblist.FilterFlags(), " ") + " limit retry cancel delete rerun rate raw yes",
 		more: "  quorate jobs -state parked,failed -since 30m refused\n" +
 			"  quorate jobs -state parked,failed -since 30m refused -retry\n\n" +
 			"Each word must occur in the id, the definition, an error or the input, or be a label.\n" +
@@ -98,20 +99,20 @@ var commands = []command{
 			"which leaves out jobs that have ended as failed. For an id that is a number, use mend."},
 	{name: "retry-step", args: "[ID...]", does: "continue workflow runs from the step that failed", flags: changeFilters + " rate yes", max: many, writes: true, run: each(fleet.ActionRetryStep, "To be retried"),
 		more: "The step may be in backoff, or have parked or failed its run. Steps that have\nsucceeded do not run again. A run that was compensated cannot be retried."},
-	{name: "discard", args: "[SEQ...]", does: "delete parked events, or any waiting event by its sequence number", flags: eventFilters + " all rate retrying yes", max: many, writes: true, run: discard,
+	{name: "discard", args: "[SEQ...]", does: "delete parked events, or any waiting event by its sequence number", flags: eventFilters + " all rate retrying raw yes", max: many, writes: true, run: discard,
 		more: "It fails if a sequence number is not found. Cancelling a parked job by its id removes\n" +
 			"its start event, and discard accepts that event's number for another 24 hours."},
-	{name: "cancel", args: "[ID...]", does: "cancel jobs, runs or other executions, and their children", flags: changeFilters + " rate yes", max: many, writes: true, run: each(fleet.ActionCancel, "Asked to end")},
-	{name: "terminate", args: "[ID...]", does: "end executions immediately, without cleanup or compensation", flags: changeFilters + " rate yes", max: many, writes: true, run: each(fleet.ActionTerminate, "Terminated"),
+	{name: "cancel", args: "[ID...]", does: "cancel jobs, runs or other executions, and their children", flags: changeFilters + " rate raw yes", max: many, writes: true, run: each(fleet.ActionCancel, "Asked to end")},
+	{name: "terminate", args: "[ID...]", does: "end executions immediately, without cleanup or compensation", flags: changeFilters + " rate raw yes", max: many, writes: true, run: each(fleet.ActionTerminate, "Terminated"),
 		more: "By id, it also ends an execution during its first event, or one whose JSON is broken."},
 	{name: "suspend", args: "[ID...]", does: "hold the events and timers of executions", flags: changeFilters + " rate yes", max: many, writes: true, run: each(fleet.ActionSuspend, "Suspended")},
 	{name: "resume", args: "[ID...]", does: "continue suspended executions, and retry their failed events now", flags: changeFilters + " rate yes", max: many, writes: true, run: each(fleet.ActionResume, "Resumed")},
-	{name: "delete", args: "[ID...]", does: "remove finished executions, or jobs that wait or are parked", flags: changeFilters + " rate yes", max: many, writes: true, run: each(fleet.ActionDelete, "Deleted"),
+	{name: "delete", args: "[ID...]", does: "remove finished executions, or jobs that wait or are parked", flags: changeFilters + " rate raw yes", max: many, writes: true, run: each(fleet.ActionDelete, "Deleted"),
 		more: "Their events and history are deleted too. To remove only one event, use discard.\n" +
 			"With -status queued, or by id, it also deletes executions that have not started, such as\n" +
 			"parked jobs. By id, it also deletes an execution whose JSON is corrupt. In both cases it\n" +
 			"asks first."},
-	{name: "purge", does: "delete old finished executions at a throttled rate: -finished 30d", flags: filters + " yes", writes: true, run: purge,
+	{name: "purge", does: "delete old finished executions at a throttled rate: -finished 30d", flags: filters + " raw yes", writes: true, run: purge,
 		more: "Their parked events stay. It refuses -contains, -step and -state. It cannot separate\nerrors that differ only in a number, and refers you to delete where that matters."},
 	{name: "erase", args: "[ID...]", does: "remove executions in any phase, with their descendants and all their data", flags: "prefix raw yes", max: many, writes: true, run: erase,
 		more: "No cleanup and no compensation runs. It is throttled; if it is interrupted, run it again.\nA prefix must end with a separator. With -raw, customer/1 also erases customer/17.\nIds that are not found are reported, and the exit code is 3. The other ids are erased."},
@@ -219,10 +220,22 @@ func (k *command) check(f *flags, args []string) error {
 		return usageError("-exact needs -error TEXT")
 	case f.waiting && f.by == "" && f.errorText == "" && f.contains == "" && len(f.labels) == 0:
 		return usageError("-waiting needs -error, -contains or -label")
+	case f.raw && f.prefix == "":
+		return usageError("-raw needs -prefix")
+	case f.prefix != "" && !f.raw && k.destroys(f) && !names.EndsWithSeparator(f.prefix):
+		return usagef("the prefix %q does not end with a separator such as /, so it may match the ids of others; add one, or add -raw", f.prefix)
 	case f.anyDefinition && f.state == "":
 		return usageError("-any-definition needs -state STATE")
 	case f.anyDefinition && f.definition != "":
 		return usageError("give -definition or -any-definition, not both")
 	}
 	return nil
+}
+
+// destroys reports whether the command ends or deletes what it selects.
+func (k *command) destroys(f *flags) bool {
+	if k.name == "jobs" {
+		return f.cancels || f.deletes
+	}
+	return k.takes("raw")
 }

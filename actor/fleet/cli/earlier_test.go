@@ -39,7 +39,7 @@ func TestDeleteFindsJobsThatHaveOutlivedTheLastOne(t *testing.T) {
 		s.cli("delete ann", "Deleted: ann")
 		s.cli("show ann", "!Earlier jobs")
 		s.cli("delete ann", "!Deleted")
-		for _, others := range []string{"1h", "1m -status done,cancelled", "1m -definition thumb", "1m -prefix a", "1m -label a=b"} {
+		for _, others := range []string{"1h", "1m -status done,cancelled", "1m -definition thumb", "1m -raw -prefix a", "1m -label a=b"} {
 			s.cli("purge -finished "+others, "no such execution")
 		}
 		s.cli("show bob", "Earlier jobs")

@@ -21,10 +21,6 @@ func erase(c *call) error {
 	switch {
 	case byPrefix && len(c.args) > 0:
 		return usageError("give ids or -prefix, not both")
-	case c.raw && !byPrefix:
-		return usageError("-raw needs -prefix")
-	case byPrefix && !c.raw && !names.EndsWithSeparator(c.prefix):
-		return usagef("the prefix %q does not end with a separator such as /, so it may match the ids of others; add one, or add -raw", c.prefix)
 	case byPrefix:
 		targets = []string{c.prefix}
 	case len(c.args) == 0:

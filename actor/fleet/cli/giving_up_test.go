@@ -45,7 +45,7 @@ var operations = map[string]operation{
 	"restart":       onExecution(fleet.ActionRestart, "run"),
 	"delete":        onExecution(fleet.ActionDelete, "done"),
 	"delete queued": {doTo("parked", fleet.ActionDelete, false), "delete -yes parked", "do=delete&sure=queued&id=parked"},
-	"terminate all": {doTo("open", fleet.ActionTerminate, true), "terminate -yes -prefix open", "do=terminate&sure=yes&prefix=open"},
+	"terminate all": {doTo("open", fleet.ActionTerminate, true), "terminate -yes -raw -prefix open", "do=terminate&sure=yes&prefix=open"},
 	"mend all":      {doTo("run", fleet.ActionMend, true), "mend -yes -prefix run", "do=mend&sure=yes&prefix=run"},
 	"replay":        onEvent("replay", parkedSeq),
 	"discard":       onEvent("discard", retryingSeq),
@@ -76,13 +76,13 @@ var operations = map[string]operation{
 			erased, err := f.EraseRawPrefix(ctx, "open")
 			return erased.Executions, err
 		},
-		command: "erase -yes -prefix open",
+		command: "erase -yes -raw -prefix open",
 	},
 	"run-now":     {command: "run-now report", form: "do=run-now&sure=yes&definition=report"},
 	"send":        {command: "send -yes door open knock", form: "do=send&sure=yes&id=open&kind=knock"},
 	"send to all": {command: "send -yes -definition door -prefix open knock"},
 	"enqueue":     {command: "enqueue mail {}"},
-	"purge":       {command: "purge -yes -finished 1s -prefix done"},
+	"purge":       {command: "purge -yes -finished 1s -raw -prefix done"},
 }
 
 // setScene leaves a subject for each of the operations, and no worker.

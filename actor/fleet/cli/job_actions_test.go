@@ -60,10 +60,10 @@ func TestWrongTenantIsCancelledAndBroughtBack(t *testing.T) {
 		var out strings.Builder
 		c := &call{Context: w.T.Context(), out: &out, stdout: &out, stderr: &out, in: strings.NewReader("n\n")}
 		const want = "By state:      2 scheduled, 1 done\nBy definition: 3 mail\nBy tenant:     2 acme-eu/, 1 acme/\nDelete 3 jobs?"
-		if err := c.runOn(w.db, strings.Fields("jobs -prefix acme -delete")); !errors.Is(err, errUnconfirmed) || !strings.Contains(out.String(), want) {
+		if err := c.runOn(w.db, strings.Fields("jobs -raw -prefix acme -delete")); !errors.Is(err, errUnconfirmed) || !strings.Contains(out.String(), want) {
 			w.Errorf("%v:\n%s", err, &out)
 		}
-		w.says("jobs -prefix acme -cancel -yes", "Cancelled: 2 jobs")
+		w.says("jobs -raw -prefix acme -cancel -yes", "Cancelled: 2 jobs")
 		w.says("jobs -state cancelled -rerun -yes", "Enqueued again: 2 jobs", "original due time: 2 jobs")
 		w.says("jobs -state cancelled -rerun -yes", "run again already", "!Enqueued")
 		w.says("jobs -state scheduled", `(?s)acme-eu/.*acme-eu/`)
@@ -113,7 +113,7 @@ func TestCommandsForExecutionsRespectFamilies(t *testing.T) {
 		w.begin("order", "refunded/order", 1)
 		w.begin("order", "waiting/order", 3)
 		time.Sleep(5 * time.Second)
-		w.says("mend -status failed -yes", "compensate for the failure: 1 child job", "!To be retried")
+		w.says("mend -status failed -yes", "has given up the work: 1 job", "!To be retried")
 		w.says("mend -status failed -parent refunded/order0 -yes", "To be retried")
 		w.says("cancel -prefix waiting/ -status queued,running -rate 1/s -yes")
 		time.Sleep(5 * time.Second)

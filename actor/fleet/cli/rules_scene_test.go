@@ -222,7 +222,11 @@ var waysOfActing = []wayOfActing{
 		return s.cliReading(lateYes(meanwhile), verb+" "+s.id)
 	}},
 	{"CLI by filter", "cancel terminate delete retry restart", func(s *workScene, verb string, meanwhile func()) string {
-		return s.cliReading(lateYes(meanwhile), actionOf(verb)+" -status queued,running,suspended,failed -prefix "+s.id)
+		line := actionOf(verb) + " -status queued,running,suspended,failed -prefix " + s.id
+		if k, err := findCommand(actionOf(verb)); err == nil && k.takes("raw") {
+			line += " -raw"
+		}
+		return s.cliReading(lateYes(meanwhile), line)
 	}},
 	{"Go by query", "cancel retry", func(s *workScene, verb string, _ func()) string {
 		var log harness.Logbook

@@ -52,7 +52,7 @@ Timeline
 		{"list -contains 48 -by error", 0, "No such execution", ""},
 		{"parked -contains O-3-7", 0, "o-3", "o-2"},
 		{"purge -finished 1ns -contains lost -yes", exitUsage, "delete -finished 1ns -contains lost", ""},
-		{"cancel -prefix o-1", exitUnconfirmed, "Cancel 1 execution?", ""},
+		{"cancel -raw -prefix o-1", exitUnconfirmed, "Cancel 1 execution?", ""},
 		{"audit", 0, "No change is recorded", ""},
 		{"discard -contains o-3 -yes", 0, "Removed: 1 event", ""},
 		{"show o-3", 0, "on-call (CLI)  discard -contains o-3  1 changed", ""},

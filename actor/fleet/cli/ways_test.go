@@ -147,13 +147,13 @@ func onExecution(a fleet.Action, id string) operation {
 
 // onJobs is the action of a list of jobs that has only one id. Go has only retries and cancellations.
 func onJobs(verb, id, state string) operation {
-	o := operation{command: "jobs -yes -" + verb + " -state " + state + " -prefix " + id, form: "do=" + verb + "-list&sure=NOW&state=" + state + "&prefix=" + id}
+	o := operation{command: "jobs -yes -raw -" + verb + " -state " + state + " -prefix " + id, form: "do=" + verb + "-list&sure=NOW&state=" + state + "&prefix=" + id}
 	method := map[string]func(*fleet.Fleet, context.Context, fleet.JobQuery) (fleet.JobsChanged, error){
 		"retry": (*fleet.Fleet).RetryJobs, "cancel": (*fleet.Fleet).CancelJobs,
 	}[verb]
 	if method != nil {
 		o.call = func(ctx context.Context, f *fleet.Fleet) (int, error) {
-			changed, err := method(f, ctx, fleet.JobQuery{Prefix: id, States: []fleet.JobState{fleet.JobState(state)}})
+			changed, err := method(f, ctx, fleet.JobQuery{Prefix: id, RawPrefix: true, States: []fleet.JobState{fleet.JobState(state)}})
 			return changed.Count, err
 		}
 	}

@@ -94,12 +94,14 @@ func TestBadQueriesChangeNothing(t *testing.T) {
 	onEachEngine(t, func(t *testing.T, r *rig) {
 		r.send(r.mail, "m", "fail")
 		r.run()
-		for _, q := range []fleet.JobQuery{{}, {Text: " "}, {Limit: 5, NewestFirst: true}, in(""), in("dead"), {ID: "\x00"}} {
+		for _, q := range []fleet.JobQuery{{}, {Text: " "}, {NewestFirst: true}, {ID: "m", Limit: 5}, in(""), in("dead"), {ID: "\x00"}} {
 			_, err := r.operator.RetryJobs(t.Context(), q)
 			testkit.WantErr(t, err, store.ErrInvalid)
 			_, err = r.operator.CancelJobs(t.Context(), q)
 			testkit.WantErr(t, err, store.ErrInvalid)
 		}
+		_, err := r.operator.CancelJobs(t.Context(), fleet.JobQuery{Prefix: "m"})
+		testkit.WantErr(t, err, store.ErrInvalid)
 		r.wantJobs(fleet.JobQuery{}, "m parked")
 		r.wantRows("trace WHERE execution_id='quorate/fleet'", 0)
 	})

@@ -44,7 +44,7 @@ func TestRaisedRateTakesEffectSoon(t *testing.T) {
 			try(t, func(w *world) {
 				w.fill("g", 50)
 				w.run()
-				w.set("g", fleet.Limit{Rate: 2})
+				w.set("g", fleet.Limit{Rate: 2, Per: sec})
 				time.Sleep(5 * sec)
 				w.wantStarts(10*sec, 18, 22)
 				w.ok(w.op.ResetLimit(w.ctx, "api", "g"))
@@ -111,7 +111,7 @@ func TestOddGroups(t *testing.T) {
 			try(t, func(w *world) {
 				w.fill("g", 25)
 				w.run()
-				w.set(group, fleet.Limit{Rate: 1})
+				w.set(group, fleet.Limit{Rate: 1, Per: sec})
 				time.Sleep(5 * sec)
 				w.wantStarts(10*sec, 9, 11)
 			}, fleet.WithLimit(fleet.Limit{Name: "api", Rate: 1, Per: time.Hour, By: func(string) string { return group }}))
@@ -235,7 +235,7 @@ func TestSetLimitAfterADeploymentAddsABound(t *testing.T) {
 
 func TestHugeSettings(t *testing.T) {
 	testkit.Slow(t)
-	for name, l := range map[string]fleet.Limit{"running": {Running: math.MaxInt, Rate: 1000}, "rate": {Running: 100, Rate: 1e9}, "burst": {Running: 100, Rate: 1, Burst: 3e8}} {
+	for name, l := range map[string]fleet.Limit{"running": {Running: math.MaxInt, Rate: 1000, Per: sec}, "rate": {Running: 100, Rate: 1e9, Per: sec}, "burst": {Running: 100, Rate: 1, Per: sec, Burst: 3e8}} {
 		t.Run(name, func(t *testing.T) {
 			try(t, func(w *world) {
 				w.fill("slow", 10)

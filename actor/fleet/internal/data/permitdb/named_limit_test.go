@@ -132,9 +132,12 @@ func TestANamedRateChangesWithinSeconds(t *testing.T) {
 		sendJobs(t, f, "sms", "all", 300)
 		time.Sleep(10 * time.Minute)
 		want(0, 0)
-		must(t, f.SetLimit(ctx, "sms", "", fleet.Limit{Rate: 10}))
+		if err := f.SetLimit(ctx, "sms", "", fleet.Limit{Rate: 10}); !errors.Is(err, store.ErrInvalid) {
+			t.Errorf("a rate without a unit for an hourly limit: %v", err)
+		}
+		must(t, f.SetLimit(ctx, "sms", "", fleet.Limit{Rate: 10, Per: time.Second}))
 		want(95, 105)
-		must(t, f.SetLimit(ctx, "sms", "", fleet.Limit{Rate: 1}))
+		must(t, f.SetLimit(ctx, "sms", "", fleet.Limit{Rate: 1, Per: time.Second}))
 		want(9, 11)
 		must(t, f.ResetLimit(ctx, "sms", ""))
 		want(0, 0)

@@ -35,7 +35,7 @@ func (w *world) playOperators(f *fleet.Fleet) {
 		"?view=executions", "?view=executions&definition=order&status=done", "?view=executions&order=newest", "?view=executions&label=customer=acme")
 	play("list beside timers", "list -definition saga -newest", "?view=executions&definition=saga&status=queued")
 	play("list by label and more", "list -label customer=acme -status running", "list -label customer=acme -newest", "list -by error -definition order")
-	play("list by prefix and time", "list -prefix order/done/1 -newest", "purge -yes -finished 30d -prefix order/done/100")
+	play("list by prefix and time", "list -prefix order/done/1 -newest", "purge -yes -finished 30d -raw -prefix order/done/100")
 	play("steps", "steps", "versions", "?view=steps", "list -state retrying", "list -contains lost", "?view=executions&definition=saga&step=pay&state=retrying",
 		"?view=executions&definition=trip&step=approval&state=receiving&order=oldest")
 	play("jobs", "?view=jobs", "list -state scheduled", "list -state queued -definition post", "list -state running -definition post",

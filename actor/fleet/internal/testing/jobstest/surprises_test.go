@@ -3,6 +3,7 @@ package jobstest
 import (
 	"context"
 	"encoding/json"
+	"errors"
 	"log/slog"
 	"strings"
 	"testing"
@@ -52,19 +53,16 @@ func TestAFieldThatGetsNothingBesideAnUnknownKeyIsReported(t *testing.T) {
 	}
 }
 
-func TestARateWithoutItsUnitIsReported(t *testing.T) {
+func TestAnAmbiguousRateIsRefused(t *testing.T) {
 	for _, c := range []struct {
 		program, set time.Duration
-		warnings     int
-	}{{time.Minute, 0, 1}, {time.Minute, time.Second, 0}, {time.Minute, time.Minute, 0}, {0, 0, 0}} {
+		want         error
+	}{{time.Minute, 0, store.ErrInvalid}, {time.Minute, time.Second, nil}, {time.Minute, time.Minute, nil}, {0, 0, nil}} {
 		inMemory(t, func(t *testing.T, eng engine.Engine) {
-			f, log := openWithLog(t, eng)
+			f := open(t, eng)
 			fleet.Job(f, "mail", func(context.Context, int) (int, error) { return 0, nil }, fleet.WithLimit(fleet.Limit{Name: "mails", Rate: 60, Per: c.program}))
-			for rate := range 2 {
-				must(t, f.SetLimit(t.Context(), "mails", "", fleet.Limit{Rate: 120 + rate, Per: c.set}))
-			}
-			if strings.Count(log.String(), "WARN") != c.warnings || strings.Count(log.String(), "set=120/1s program=60/1m0s") != c.warnings {
-				t.Errorf("%+v: %s", c, log)
+			if err := f.SetLimit(t.Context(), "mails", "", fleet.Limit{Rate: 120, Per: c.set}); !errors.Is(err, c.want) {
+				t.Errorf("%+v: %v", c, err)
 			}
 		})
 	}

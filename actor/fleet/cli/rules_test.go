@@ -223,7 +223,7 @@ func (s *workScene) wantWarningIfRisky(act func() string) (told string) {
 	return told
 }
 
-func TestARetryWarnsOfANewerJobAndStillRuns(t *testing.T) {
+func TestAnOutdatedJobIsRetriedOnlyByItsID(t *testing.T) {
 	testkit.Slow(t)
 	for state, commands := range map[string][]string{
 		"parked": {"jobs -state parked -retry", "replay -all -yes", "retry -definition work", "mend -definition work"},
@@ -232,7 +232,10 @@ func TestARetryWarnsOfANewerJobAndStillRuns(t *testing.T) {
 		for _, command := range commands {
 			withWork(t, command, "subject", state, func(s *workScene) {
 				s.begin("done")
-				s.cli(command, "older input is applied last")
+				s.cli(command, "Left out.* a newer job of")
+				s.settle()
+				s.effects.Want(s.T, "work")
+				s.cli("jobs -retry -yes -id "+s.id, "older input is applied last")
 				s.settle()
 				s.effects.Want(s.T, "work", "work")
 			})

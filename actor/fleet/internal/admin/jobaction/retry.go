@@ -79,7 +79,8 @@ func (w *work) leaveOutObsolete(ctx context.Context, plans []*plan) (err error) 
 func (w *work) whyObsolete(ctx context.Context, job joblist.Row, newestSuccess time.Time) (string, error) {
 	// Another attempt of a retrying job would come anyway. And OnJobFailure cleans up after its own job.
 	hasStopped := job.State == jobrows.Failed || job.State == jobrows.Parked && !job.IsEnding
-	if hasStopped && newestSuccess.After(job.SentAt) {
+	isTick := job.ID == record.TickJobsID(job.Definition) // Tuesday's billing does not replace Monday's.
+	if hasStopped && !isTick && newestSuccess.After(job.SentAt) {
 		return "a newer job of its id has succeeded; to retry it anyway, select it by its id", nil
 	}
 	if w.Query.Parent != "" {

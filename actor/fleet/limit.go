@@ -21,8 +21,7 @@ import (
 // A concurrency limit works like a semaphore with Running permits. Each running job or handler holds one, so the
 // limit is never exceeded while processes keep their leases. A handler holds its permit until it returns, even past
 // its timeout, or until [Fleet.Run] returns. The next holder of a permit sees what the previous holder wrote with
-// [Exec]. The permits of a dead process are released when its lease expires (see [WithLease]). On rqlite, clock
-// skew between processes must be far smaller than the lease.
+// [Exec]. The permits of a dead process are released when its lease expires (see [WithLease]).
 //
 // A Limit's Rate is an average, which can be exceeded over a short period. Each handler reserves a start time, but
 // may start late by 0.5 s plus a few database requests, so starts can bunch up. On rqlite, clock skew adds to that

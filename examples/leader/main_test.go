@@ -32,7 +32,7 @@ func TestStage(t *testing.T) {
 	if err := stage(t.Context(), filepath.Join(t.TempDir(), "leader.db"), "", &out); err != nil {
 		t.Fatalf("%v\n%s", err, &out)
 	}
-	for _, want := range []string{`(anna|ben|cleo) leads term 1\n`, ` is killed\n`, ` leads term 2\n`, ` stops term 2\n`, ` leads term 3\n`, `verdict: one leader at a time`} {
+	for _, want := range []string{`(anna|ben|cleo) leads term \d+\n`, `(?s) is killed\n.* leads term \d+\n.* stops term \d+\n.* leads term \d+\n`, `verdict: one leader at a time`} {
 		if !regexp.MustCompile(want).Match(out.Bytes()) {
 			t.Errorf("no %q in\n%s", want, &out)
 		}

@@ -52,10 +52,12 @@ func TestPostgresLongLockTimeoutDelaysOnlyLockedSlots(t *testing.T) {
 		})
 	})
 	j.awaitSlots(16, "token<>''")
+	var lastFence string
+	must(0, j.app.QueryRow(j.ctx, "SELECT max(fence)::text FROM quorate_locks").Scan(&lastFence))(j)
 	j.hold("SELECT FROM quorate_locks WHERE name IN ('~job/5','~job/9') FOR UPDATE")
 
 	// The first renewal ties the slots to their anchor. A slot that was lost and taken again would have a higher fence.
-	j.awaitSlots(14, "fence=1 AND lease_us="+lease.TiedLease)
+	j.awaitSlots(14, "fence<="+lastFence+" AND lease_us="+lease.TiedLease)
 	stop()
 	j.awaitSlots(14, "token=''")
 }

@@ -1,7 +1,6 @@
 package conformance
 
 import (
-	"context"
 	"log/slog"
 	"os"
 	"strings"
@@ -10,7 +9,6 @@ import (
 	"github.com/quorate/quorate/client/rqlited"
 	"github.com/quorate/quorate/client/rqlitetest"
 	"github.com/quorate/quorate/store"
-	"github.com/quorate/quorate/store/coordination"
 	"github.com/quorate/quorate/store/engine"
 	"github.com/quorate/quorate/store/postgres/postgrestest"
 )
@@ -48,12 +46,7 @@ func TestStatementsAfterARestore(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			p, err := coordination.New(t.Context(), eng)
-			if err != nil {
-				t.Fatal(err)
-			}
-			defer p.Close(context.Background())
-			numbers := func() [6]int64 {
+			numbers := func() [3]int64 {
 				x := store.NewExecution("d")
 				done, err := st.Commit(t.Context(), &store.Commit{Execution: x, Emits: []store.Emit{{Event: store.Event{ID: "e"}}}, Spawns: []store.Spawn{{ChildID: "c"}},
 					Sends: []store.Send{{DefinitionID: "d", ExecutionID: x.ID, Event: store.Event{ID: x.ID, Kind: "k"}}}})
@@ -64,33 +57,7 @@ func TestStatementsAfterARestore(t *testing.T) {
 				if err != nil {
 					t.Fatal(err)
 				}
-				lock, err := p.Lock("lock", coordination.LockOptions{})
-				if err != nil {
-					t.Fatal(err)
-				}
-				held, err := lock.Acquire(t.Context())
-				if err != nil {
-					t.Fatal(err)
-				}
-				defer held.Release(t.Context())
-				rw, err := p.RWLock("lock", coordination.RWLockOptions{})
-				if err != nil {
-					t.Fatal(err)
-				}
-				writing, err := rw.AcquireWrite(t.Context())
-				if err != nil {
-					t.Fatal(err)
-				}
-				defer writing.Release(t.Context())
-				election, err := p.Election("election", coordination.ElectionOptions{})
-				if err != nil {
-					t.Fatal(err)
-				}
-				n := [6]int64{done.Outbox.First, done.Spawns.First, held.Token(), writing.Token(), 5: sent[len(sent)-1].Seq}
-				ctx, cancel := context.WithCancel(t.Context())
-				defer cancel()
-				_ = election.Lead(ctx, func(_ context.Context, term coordination.Term) error { n[4] = term.Number; cancel(); return nil })
-				return n
+				return [3]int64{done.Outbox.First, done.Spawns.First, sent[len(sent)-1].Seq}
 			}
 			before := numbers()
 			sql, _, _ := strings.Cut(blocks[c.block], "```")

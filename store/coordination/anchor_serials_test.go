@@ -35,7 +35,7 @@ func TestRenewalNoticesOtherTokensWithTheSameCountAndSum(t *testing.T) {
 		}
 		after(7 * time.Second)
 		f.eachHolds(workers, 4)
-		if n := f.number("SELECT count(*) FROM quorate_locks WHERE fence=2"); n != 2 {
+		if n := f.number(fmt.Sprint("SELECT count(*) FROM quorate_locks WHERE fence>", firstSecond)); n != 2 {
 			f.Errorf("%d slots were given up and taken again, want 2", n)
 		}
 	})

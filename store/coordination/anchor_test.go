@@ -110,8 +110,8 @@ func TestTiedSlotThatNobodyHoldsIsFreed(t *testing.T) {
 				strand(f, workers[0], func() { workers = append(workers, f.workers(f.tap.Engine, 1, 1, 2)...) })
 				after(time.Minute)
 				f.eachHolds(workers, 1)
-				if _, fence, _, _ := f.row("~name0/0"); fence != 1 {
-					f.Errorf("the slot beside it was taken %d times", fence)
+				if _, fence, _, _ := f.row("~name0/0"); fence > firstSecond {
+					f.Errorf("the slot beside it was taken again, with the fence %d", fence)
 				}
 			})
 		})
@@ -285,8 +285,8 @@ func TestTiedSlotsAreNotRenewedWhileTheirListIsOutstanding(t *testing.T) {
 		workers[0].link.blind(nil)
 		after(time.Minute)
 		f.eachHolds(workers, rangeFrom)
-		if fence := f.number("SELECT max(fence) FROM quorate_locks"); fence != 1 {
-			f.Errorf("a slot was taken %d times", fence)
+		if fence := f.number("SELECT max(fence) FROM quorate_locks"); fence > firstSecond {
+			f.Errorf("a slot was taken again, with the fence %d", fence)
 		}
 	})
 }

@@ -7,7 +7,6 @@ import (
 	"maps"
 	"slices"
 	"strings"
-	"sync"
 	"sync/atomic"
 	"time"
 	"unicode/utf8"
@@ -52,19 +51,14 @@ type CacheOptions struct {
 // On SQLite and PostgreSQL, a read sees every change that any process completed before the read
 // began. For rqlite's exact guarantee, see docs/rqlite.md.
 //
-// Values expire by the engine's clock, which on rqlite is each process's own. A value is treated as
-// missing if its writer's clock was more than a minute ahead. Expired values are deleted in the
-// background.
+// Values expire by the database's clock. A value is treated as missing if that clock was more than
+// a minute ahead when it was written. Expired values are deleted in the background.
 type Cache struct {
 	p    *Provider
 	name string
 	opts CacheOptions
 
-	warned atomic.Int64  // when something was logged last
-	loads  atomic.Uint64 // how many computations have begun
-
-	mu      sync.Mutex
-	flights map[flightKey]*loading
+	warned atomic.Int64 // when something was logged last
 }
 
 // Cache returns a key-value cache that is shared by all processes. The argument prefix is the
@@ -88,7 +82,7 @@ func (p *Provider) Cache(prefix string, o CacheOptions) (*Cache, error) {
 		return nil, invalid("CacheOptions.MaxValue", "is negative")
 	}
 	p.sweep()
-	return &Cache{p: p, name: prefix, opts: o, flights: make(map[flightKey]*loading)}, nil
+	return &Cache{p: p, name: prefix, opts: o}, nil
 }
 
 // Get returns a key's value, or false if it is missing or has expired. It can fail with
@@ -97,7 +91,7 @@ func (c *Cache) Get(ctx context.Context, key string) ([]byte, bool, error) {
 	if err := checkText("key", key); err != nil {
 		return nil, false, err
 	}
-	res, err := c.p.read(ctx, "read cache", c.name, c.getStatement(key))
+	res, err := c.readShared(ctx, readKey{cache: c.name, key: key}, c.getStatement(key))
 	if err != nil {
 		return nil, false, err
 	}
@@ -106,6 +100,17 @@ func (c *Cache) Get(ctx context.Context, key string) ([]byte, bool, error) {
 		return nil, false, err
 	}
 	return e.value, true, nil
+}
+
+// readKey identifies a read of one key.
+type readKey struct {
+	cache, key string
+	sql, tags  string // of a read that includes the marks
+}
+
+// readShared runs queries, which equal reads in the same request share.
+func (c *Cache) readShared(ctx context.Context, id readKey, stmts ...engine.Statement) ([]engine.Result, error) {
+	return c.p.ask(ctx, c.p.bulkReads, "read cache", c.name, payload{stmts: stmts, identity: id}).split()
 }
 
 // GetMany returns the values of the given keys, omitting missing ones. Each group of up to 512 keys
@@ -120,7 +125,7 @@ func (c *Cache) GetMany(ctx context.Context, keys ...string) (map[string][]byte,
 			}
 			stmts[i] = c.getStatement(key)
 		}
-		res, err := c.p.read(ctx, "read cache", c.name, stmts...)
+		res, err := c.p.readBulk(ctx, "read cache", c.name, stmts...)
 		if err != nil {
 			return nil, err
 		}
@@ -160,15 +165,18 @@ func (c *Cache) SetMany(ctx context.Context, values map[string][]byte, ttl time.
 		}
 		stmts = append(stmts, c.setStatements(key, values[key], ttl, tags)...)
 	}
-	_, err := c.p.do(ctx, "set in cache", c.name, stmts...)
+	_, err := c.p.doBulk(ctx, "set in cache", c.name, stmts...)
 	return err
 }
 
 // Delete removes the given keys, and ignores missing ones. If [Cache.GetOrSet] is computing a value
 // for one of them, that value is not stored.
+//
+// Delete ignores the end of ctx, because the change that calls for it may have been stored although
+// its caller has left. It blocks for at most twice the provider's time limit.
 func (c *Cache) Delete(ctx context.Context, keys ...string) error {
 	if len(keys) == 0 {
-		return ctx.Err()
+		return nil
 	}
 	stmts := []engine.Statement{c.begin(0)}
 	for _, key := range slices.Sorted(slices.Values(keys)) {
@@ -182,10 +190,10 @@ func (c *Cache) Delete(ctx context.Context, keys ...string) error {
 
 // DeleteTags removes all keys of this cache that were stored with any of the tags, for example by
 // [Cache.Set]. If [Cache.GetOrSet] is computing a value with one of the tags, that value is not
-// stored.
+// stored. Like [Cache.Delete], it ignores the end of ctx.
 func (c *Cache) DeleteTags(ctx context.Context, tags ...string) error {
 	if len(tags) == 0 {
-		return ctx.Err()
+		return nil
 	}
 	stmts := []engine.Statement{c.begin(1)}
 	for _, tag := range slices.Sorted(slices.Values(tags)) {
@@ -198,7 +206,8 @@ func (c *Cache) DeleteTags(ctx context.Context, tags ...string) error {
 }
 
 // Clear removes all keys of this cache. Values that [Cache.GetOrSet] is still computing are not
-// stored. Caches with other prefixes are not affected.
+// stored. Caches with other prefixes are not affected. Like [Cache.Delete], it ignores the end of
+// ctx.
 func (c *Cache) Clear(ctx context.Context) error {
 	return c.invalidate(ctx, append([]engine.Statement{c.begin(1)}, c.clearStatements()...))
 }
@@ -206,8 +215,8 @@ func (c *Cache) Clear(ctx context.Context) error {
 // invalidate sends what may safely be sent twice: at worst it removes too much. If the
 // answer is lost it sends it again, for up to twice the provider's time limit.
 func (c *Cache) invalidate(ctx context.Context, stmts []engine.Statement) error {
-	return persist(ctx, 2*c.p.limit, func(ctx context.Context) error {
-		_, err := c.p.do(ctx, "invalidate cache", c.name, stmts...)
+	return persist(context.WithoutCancel(ctx), 2*c.p.limit, func(ctx context.Context) error {
+		_, err := c.p.doBulk(ctx, "invalidate cache", c.name, stmts...)
 		if engine.OutcomeOf(err) == engine.Applied {
 			return nil
 		}

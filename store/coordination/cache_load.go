@@ -9,45 +9,23 @@ import (
 	"fmt"
 	"math"
 	"math/rand/v2"
+	"runtime"
 	"slices"
+	"strings"
 	"time"
 
+	"github.com/quorate/quorate/internal/base/retry"
 	"github.com/quorate/quorate/store/engine"
 )
 
-// flightKey names what a computation begins from. Callers share one only if they saw the
-// same: a caller that comes after an invalidation must not get what was computed before.
-type flightKey struct {
-	key           string
-	version, mark int64
-	isUnread      bool // The database could not be read: see loadUnread.
-}
-
-// loading is a computation that others wait for. It runs on the goroutine of the caller
-// that began it, so its panics end there. If that caller leaves, another takes over.
-// (With singleflight, all would fail with the first.)
-type loading struct {
-	number uint64 // It counts the computations of the cache, in the order in which they began.
-	done   chan struct{}
-	left   bool // its caller left before there was a result
-	value  []byte
-	err    error
-}
-
-// wait blocks until the computation has ended, or ctx has.
-func (l *loading) wait(ctx context.Context) error {
-	select {
-	case <-l.done:
-		return nil
-	case <-ctx.Done():
-		return context.Cause(ctx)
-	}
-}
-
 // GetOrSet returns a key's value. If the value is missing, it calls load, and stores the result
 // with the given ttl and tags. Only one of the concurrent callers in this process calls load, or
-// one across all processes with [CacheOptions.Cluster]. The others wait for its result until their
-// ctx ends.
+// one across all processes with [CacheOptions.Cluster]. All wait for its result until their ctx
+// ends.
+//
+// load runs on a goroutine of its own, and its context has the values of ctx. It may outlast the
+// call, so that a slow value is still stored: its context ends a minute after ctx, or sooner if the
+// provider is closed. A panic in load is logged, and repeated in its caller if that still waits.
 //
 // The result is returned but not stored if, while load runs, any process sets or deletes the key,
 // deletes one of its tags, or clears the cache. The same applies if load takes more than half an
@@ -56,14 +34,14 @@ func (l *loading) wait(ctx context.Context) error {
 // If load fails, all waiting callers get its error. They get the previous value instead if that
 // expired less than [CacheOptions.StaleFor] ago, and the database confirms that it has not been
 // invalidated. The same applies to a caller whose deadline passes: it gets the previous value at
-// most 500 ms after the deadline, provided that load returns when its context ends. The only other
-// errors are [ErrInvalid] and the context's error.
+// most 500 ms after the deadline. The only other errors are [ErrInvalid] and the context's error.
 //
-// While the database cannot be read, each process runs one load at a time for a key. Invalidations
-// cannot be seen then, so a caller shares only a load that began after its own call, and may have
-// to wait for an earlier load too. Once the database has not responded for a second, GetOrSet begins
-// to load after half of the time until ctx's deadline. If the cached value still arrives, the load is
-// cancelled. Without a deadline, GetOrSet waits for the database up to the provider's time limit.
+// While the database cannot be read, each process runs one load at a time for a key, which ends with
+// its caller. Invalidations cannot be seen then, so a caller shares only a load that began after its
+// own call, and may have to wait for an earlier load too. Once the database has not responded for a
+// second, GetOrSet begins to load after half of the time until ctx's deadline. If the cached value
+// still arrives, the load is cancelled. Without a deadline, GetOrSet waits for the database up to the
+// provider's time limit.
 func (c *Cache) GetOrSet(ctx context.Context, key string, ttl time.Duration, load func(ctx context.Context) ([]byte, error), tags ...string) ([]byte, error) {
 	if err := cmp.Or(c.checkSet(ttl, tags), checkText("key", key)); err != nil {
 		return nil, err
@@ -87,7 +65,7 @@ const staleGrace = 500 * time.Millisecond
 
 // getOrLoad is the part of GetOrSet that ends with ctx. It leaves the last entry that it has read in seen.
 func (c *Cache) getOrLoad(ctx context.Context, key string, seen *entry, ttl time.Duration, load func(context.Context) ([]byte, error), tags []string) ([]byte, error) {
-	earlierLoads := c.loads.Load()
+	earlierLoads := c.p.flights.begun.Load()
 	reading, stopReading := context.WithCancel(ctx)
 	defer stopReading()
 	for {
@@ -106,21 +84,23 @@ func (c *Cache) getOrLoad(ctx context.Context, key string, seen *entry, ttl time
 		if early && !c.early(&e) {
 			return e.value, nil
 		}
-		id := flightKey{key: key, version: e.version, mark: e.mark}
-		l, mine := c.join(id)
+		f, mine := c.p.flights.join(flightKey{cache: c.name, key: key, version: e.version, mark: e.mark})
 		switch {
 		case mine:
-			return c.run(ctx, id, l, func(ctx context.Context) ([]byte, error) {
-				return c.compute(ctx, key, &e, ttl, load, tags)
-			})
+			tags := slices.Clone(tags) // The flight may outlive the call.
+			c.launch(ctx, f, func(computing context.Context) { c.compute(computing, ctx, f, &e, ttl, load, tags) })
 		case early:
 			return e.value, nil // another refreshes it
 		}
-		if err := l.wait(ctx); err != nil {
+		switch err := c.await(ctx, f); {
+		case err != nil:
 			return nil, err
-		}
-		if !l.left {
-			return slices.Clone(l.value), l.err
+		case f.isResolved():
+			return slices.Clone(f.value), f.err
+		case mine && f.panicked != nil:
+			panic(f.panicked)
+		case mine:
+			runtime.Goexit() // as load has
 		}
 	}
 }
@@ -133,12 +113,12 @@ func (c *Cache) early(e *entry) bool {
 
 // peek reads the key and the marks of the tags.
 func (c *Cache) peek(ctx context.Context, key string, tags []string) (entry, error) {
-	return c.readEntry(ctx, c.getStatement(key), tags)
+	return c.readEntry(ctx, key, c.getStatement(key), tags)
 }
 
 // readEntry runs a statement that selects an entry, and also reads the marks of the tags.
-func (c *Cache) readEntry(ctx context.Context, get engine.Statement, tags []string) (entry, error) {
-	res, err := c.p.read(ctx, "read cache", c.name, get, c.marksStatement(tags))
+func (c *Cache) readEntry(ctx context.Context, key string, get engine.Statement, tags []string) (entry, error) {
+	res, err := c.readShared(ctx, readKey{c.name, key, get.SQL, strings.Join(tags, "\x00")}, get, c.marksStatement(tags))
 	if err != nil {
 		return entry{}, err
 	}
@@ -154,79 +134,57 @@ func (c *Cache) readEntry(ctx context.Context, get engine.Statement, tags []stri
 	return e, nil
 }
 
-func (c *Cache) join(id flightKey) (l *loading, mine bool) {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	if l = c.flights[id]; l != nil {
-		return l, false
-	}
-	l = &loading{number: c.loads.Add(1), done: make(chan struct{}), left: true}
-	c.flights[id] = l
-	return l, true
-}
-
-// run computes for all who wait, and tells them.
-func (c *Cache) run(ctx context.Context, id flightKey, l *loading, compute func(context.Context) ([]byte, error)) ([]byte, error) {
-	defer func() {
-		c.mu.Lock()
-		delete(c.flights, id)
-		c.mu.Unlock()
-		close(l.done)
-	}()
-	value, err := compute(ctx)
-	if err == nil || ctx.Err() == nil {
-		l.value, l.err, l.left = value, err, false
-		value = slices.Clone(value)
-	}
-	return value, err
-}
-
-// compute computes a key in place of seen, a value that has ended or is about to.
-func (c *Cache) compute(ctx context.Context, key string, seen *entry, ttl time.Duration, load func(context.Context) ([]byte, error), tags []string) ([]byte, error) {
+// compute computes a key in place of seen, a value that has ended or is about to. It resolves f before it waits for
+// any write. caller is the context of the call that began it.
+func (c *Cache) compute(ctx, caller context.Context, f *flight, seen *entry, ttl time.Duration, load func(context.Context) ([]byte, error), tags []string) {
+	key := f.id.key
 	if c.opts.Cluster {
-		held, err := c.lockKey(ctx, key)
+		held, found, err := c.lockKey(ctx, key, seen, tags)
 		switch {
+		case found != nil:
+			f.resolve(ctx, found.value, nil)
+			return
 		case err == nil:
 			defer func() {
-				// The release continues in the background, so the callers need not wait for a silent database.
-				releasing, cancel := c.patience(ctx)
-				defer cancel()
-				if err := held.Release(releasing); err != nil && releasing.Err() == nil {
+				if err := held.Release(context.WithoutCancel(ctx)); err != nil {
 					c.warn("coordination: the lock of a cached key was not released", err)
 				}
 			}()
 		case ctx.Err() != nil:
-			return nil, err
+			return
 		default:
 			c.warn("coordination: failed to lock a cache key; other processes may compute its value too", err)
 		}
 	}
 	// Others may have computed it since it was read.
-	e, err := c.peekBeforeLoad(ctx, key, tags)
+	reading, cancel := c.patience(ctx, caller)
+	defer cancel()
+	e, err := c.peek(reading, key, tags)
 	switch {
 	case err != nil && ctx.Err() != nil:
-		return nil, err
+		return
 	case err != nil:
 		e = *seen
 	case e.live() && e.version != seen.version:
-		return e.value, nil
+		f.resolve(ctx, e.value, nil)
+		return
 	}
 	began := time.Now()
 	value, err := load(ctx)
 	if err != nil {
-		return c.staleOr(ctx, key, &e, tags, err)
+		value, err = c.staleOr(ctx, key, &e, tags, err)
+		f.resolve(ctx, value, err)
+		return
 	}
+	f.resolve(ctx, value, nil)
 	took := time.Since(began)
 	if took > tombstone/2 || len(value) > c.opts.MaxValue {
 		c.warn("coordination: a value was not stored", fmt.Errorf("it has %d bytes and took %v", len(value), took))
-		return value, nil
+		return
 	}
-	storing, cancel := c.patience(ctx)
-	defer cancel()
-	if _, err := c.p.do(storing, "keep in cache", c.name, c.keepStatements(key, value, &e, took, ttl, tags)...); err != nil && ctx.Err() == nil {
+	if _, err := c.p.doBulk(context.WithoutCancel(ctx), "keep in cache", c.name, c.keepStatements(key, value, &e, took, ttl, tags)...); err != nil {
 		c.warn("coordination: a value was not stored", err)
 	}
-	return value, nil
 }
 
 // warn logs what no caller hears of, at most once in logEvery.
@@ -249,19 +207,50 @@ func (c *Cache) staleOr(ctx context.Context, key string, e *entry, tags []string
 // still reports whether e is still the newest that is known of the key. It does not read the value again, because
 // many callers may have to ask within staleGrace.
 func (c *Cache) still(ctx context.Context, key string, e *entry, tags []string) bool {
-	now, err := c.readEntry(ctx, c.confirmStatement(key), tags)
+	now, err := c.readEntry(ctx, key, c.confirmStatement(key), tags)
 	if err != nil {
 		return false
 	}
 	return now.version == e.version && now.mark == e.mark && now.spare()
 }
 
-// lockKey takes the lock of a key.
-func (c *Cache) lockKey(ctx context.Context, key string) (*Held, error) {
+// lockKey takes the lock of a key. If another process has it, lockKey may instead find a live value: the one which that
+// process has stored, or during an early refresh the present one.
+func (c *Cache) lockKey(ctx context.Context, key string, seen *entry, tags []string) (held *Held, found *entry, err error) {
 	sum := sha256.Sum256([]byte(c.name + "\x00" + key))
 	l, err := c.p.Lock("cache/"+hex.EncodeToString(sum[:16]), LockOptions{Lease: c.opts.ClusterLease, KeepAlive: true})
 	if err != nil {
-		return nil, err
+		return nil, nil, err
 	}
-	return l.Acquire(ctx)
+	for {
+		if held, err = l.TryAcquire(ctx); !errors.Is(err, ErrWouldBlock) {
+			return held, nil, err
+		}
+		if seen.live() {
+			return nil, seen, nil
+		}
+		if found, err = c.awaitHolder(ctx, l, key, tags); found != nil || err != nil {
+			return nil, found, err
+		}
+	}
+}
+
+// awaitHolder waits until the key has a value, and returns it, or until its lock is free.
+func (c *Cache) awaitHolder(ctx context.Context, l *Lock, key string, tags []string) (*entry, error) {
+	for retry.Sleep(ctx, jittered(l.opts.RetryInterval, jitter)) {
+		// The holder stores before it releases, so in this order no value is missed.
+		lock, err := l.look(ctx)
+		if err != nil {
+			return nil, err
+		}
+		switch e, err := c.peek(ctx, key, tags); {
+		case err != nil:
+			return nil, err
+		case e.live():
+			return &e, nil
+		case lock.isFree:
+			return nil, nil
+		}
+	}
+	return nil, context.Cause(ctx)
 }

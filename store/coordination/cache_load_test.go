@@ -233,8 +233,8 @@ func TestOneLoadPerKeyInTheProcess(t *testing.T) {
 			})
 		}
 		all.Wait()
-		if loads.Load() != 1 || len(c.flights) != 0 {
-			f.Errorf("%d loads, %d left", loads.Load(), len(c.flights))
+		if loads.Load() != 1 || len(c.p.flights.running) != 0 {
+			f.Errorf("%d loads, %d left", loads.Load(), len(c.p.flights.running))
 		}
 	})
 }
@@ -296,11 +296,6 @@ func TestWaitersTakeOverFromACallerWhoLeaves(t *testing.T) {
 				ctx, cancel := context.WithCancel(f.ctx)
 				var all sync.WaitGroup
 				all.Go(func() {
-					defer func() {
-						if v := recover(); (v != nil) != (name == "panic") {
-							f.Errorf("recovered %v", v)
-						}
-					}()
 					_, err := c.GetOrSet(ctx, "k", time.Minute, leave)
 					f.is(err, context.Canceled)
 				})

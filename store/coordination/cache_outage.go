@@ -30,20 +30,13 @@ func (s *silence) length() time.Duration {
 
 // patience returns the context for a request that GetOrSet can do without. An engine may wait out an outage until the
 // context ends, so the request gets only half of the caller's time.
-func (c *Cache) patience(ctx context.Context) (context.Context, context.CancelFunc) {
-	deadline, hasDeadline := ctx.Deadline()
+func (c *Cache) patience(ctx, caller context.Context) (context.Context, context.CancelFunc) {
+	deadline, hasDeadline := caller.Deadline()
 	if !hasDeadline {
 		return ctx, func() {}
 	}
 	untilOutage := outageAfter - c.p.silence.length()
 	return context.WithTimeout(ctx, max(time.Until(deadline)/2, untilOutage))
-}
-
-// peekBeforeLoad is like peek, but leaves time for a load.
-func (c *Cache) peekBeforeLoad(ctx context.Context, key string, tags []string) (entry, error) {
-	ctx, cancel := c.patience(ctx)
-	defer cancel()
-	return c.peek(ctx, key, tags)
 }
 
 // lateRead is a read that continues after its caller has stopped waiting for it.
@@ -53,14 +46,14 @@ type lateRead struct {
 	err   error
 }
 
-// peekOrLeave is like peekBeforeLoad, but does not cancel a read that takes too long, because the database may only be
-// slow. It returns such a read with the error. The read ends with ctx.
+// peekOrLeave is like peek, but leaves time for a load. It does not cancel a read that takes too long, because the
+// database may only be slow. It returns such a read with the error. The read ends with ctx.
 func (c *Cache) peekOrLeave(ctx context.Context, key string, tags []string) (entry, *lateRead, error) {
 	if _, hasDeadline := ctx.Deadline(); !hasDeadline {
 		e, err := c.peek(ctx, key, tags)
 		return e, nil, err
 	}
-	waiting, cancel := c.patience(ctx)
+	waiting, cancel := c.patience(ctx, ctx)
 	defer cancel()
 	read := &lateRead{done: make(chan struct{})}
 	tags = slices.Clone(tags) // The read may outlive the call.
@@ -108,17 +101,20 @@ func (r *lateRead) awaitHit() bool {
 // computations that began before the call. The origin may have changed since then, so the caller waits for such a
 // computation to end, but does not use its result.
 func (c *Cache) loadUnread(ctx context.Context, key string, earlierLoads uint64, load func(context.Context) ([]byte, error)) ([]byte, error) {
-	id := flightKey{key: key, isUnread: true}
+	id := flightKey{cache: c.name, key: key, isUnread: true}
 	for ctx.Err() == nil {
-		l, mine := c.join(id)
+		f, mine := c.p.flights.join(id)
 		if mine {
-			return c.run(ctx, id, l, load)
+			defer c.p.flights.end(f)
+			value, err := load(ctx)
+			f.resolve(ctx, value, err)
+			return slices.Clone(value), err
 		}
-		if err := l.wait(ctx); err != nil {
+		if err := c.await(ctx, f); err != nil {
 			return nil, err
 		}
-		if !l.left && l.number > earlierLoads {
-			return slices.Clone(l.value), l.err
+		if f.isResolved() && f.number > earlierLoads {
+			return slices.Clone(f.value), f.err
 		}
 	}
 	return nil, context.Cause(ctx)

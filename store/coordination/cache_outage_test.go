@@ -82,8 +82,8 @@ func TestUnreadableCacheRunsOneFreshLoadAtATime(t *testing.T) {
 			after(7 * time.Millisecond)
 		}
 		callers.Wait()
-		if loads.Load() != 3 || overlaps.Load() != 0 || len(c.flights) != 0 {
-			f.Errorf("%d loads, %d overlaps, %d left", loads.Load(), overlaps.Load(), len(c.flights))
+		if loads.Load() != 3 || overlaps.Load() != 0 || len(c.p.flights.running) != 0 {
+			f.Errorf("%d loads, %d overlaps, %d left", loads.Load(), overlaps.Load(), len(c.p.flights.running))
 		}
 	})
 }
@@ -148,7 +148,7 @@ func TestStaleValueWhenTheOriginHangsUntilTheDeadline(t *testing.T) {
 					f.set(c, "k", "stale", time.Second)
 					after(time.Second)
 					var callers sync.WaitGroup
-					// The first caller loads, the second gives up while it waits, and the third takes over.
+					// The first caller begins the load, the second gives up before it, and the third after it.
 					for _, deadline := range []time.Duration{3 * time.Second, time.Second, 5 * time.Second} {
 						callers.Go(func() { f.getsWithin(deadline, c, test.want, hanging) })
 						after(time.Millisecond)

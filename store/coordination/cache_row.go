@@ -49,9 +49,6 @@ ON CONFLICT(space,tag,key) DO UPDATE SET until=excluded.until`
 	// that on PostgreSQL the writers of a cache take turns and do not deadlock.
 	cacheCountSQL = `INSERT INTO quorate_cache_tags (space,tag,key,mark,until) VALUES (?1,'','',?2,?3)
 ON CONFLICT(space,tag,key) DO UPDATE SET mark=quorate_cache_tags.mark+excluded.mark`
-	cacheMarkSQL = `INSERT INTO quorate_cache_tags (space,tag,key,mark,until)
-SELECT space,?2,'',mark,?3 FROM quorate_cache_tags WHERE space=?1 AND tag='' AND key=''
-ON CONFLICT(space,tag,key) DO UPDATE SET mark=excluded.mark, until=excluded.until`
 	cacheClearSQL  = `DELETE FROM quorate_cache WHERE space=?1`
 	cacheClearTags = `DELETE FROM quorate_cache_tags WHERE space=?1 AND key<>''`
 
@@ -178,7 +175,9 @@ func beginCache(space string, n int64) engine.Statement {
 }
 
 func (c *Cache) markStatement(tag engine.Value) engine.Statement {
-	return statement(cacheMarkSQL, c.space(), tag, c.p.now(tombstone))
+	sql := `INSERT INTO quorate_cache_tags (space,tag,key,mark,until) VALUES (?1,?2,'',(` + c.greatestMark("''") + `),?3)
+ON CONFLICT(space,tag,key) DO UPDATE SET mark=excluded.mark, until=excluded.until`
+	return statement(sql, c.space(), tag, c.p.now(tombstone))
 }
 
 func (c *Cache) deleteTagStatements(tag string) []engine.Statement {
@@ -197,16 +196,25 @@ func (c *Cache) clearStatements() []engine.Statement {
 	}
 }
 
-// marked returns the condition that selects the marks of a computation's tags, and the mark of Clear. tags is the
-// number of those tags, and first is the number of the parameter that holds the first tag.
+// greatestMark returns the query for the greatest mark of a list of tags. All marks have the same key, so PostgreSQL
+// must not use the index by key. There it reads the first row of each tag, which is its mark, or has the mark 0.
+func (c *Cache) greatestMark(tags string) string {
+	if c.p.traits.Dialect == engine.PostgreSQL {
+		return `SELECT COALESCE(max((SELECT t.mark FROM quorate_cache_tags t` + query.NoSort +
+			` WHERE t.space=?1 AND t.tag BETWEEN w.tag AND w.tag ORDER BY t.tag,t.key LIMIT 1)),0) AS mark FROM unnest(ARRAY[` + tags + `]) w(tag)`
+	}
+	return `SELECT COALESCE(max(mark),0) AS mark FROM quorate_cache_tags WHERE space=?1 AND key='' AND tag IN (` + tags + `)`
+}
+
+// marked returns the list of a computation's tags, and the tag of Clear. tags is the number of those tags, and first
+// is the number of the parameter that holds the first tag.
 func marked(tags, first int) string {
 	var b strings.Builder
-	b.WriteString("space=?1 AND key='' AND tag IN ('" + clearedTag + "'")
+	b.WriteString("'" + clearedTag + "'")
 	for i := range tags {
 		b.WriteString(",?")
 		b.WriteString(strconv.Itoa(first + i))
 	}
-	b.WriteByte(')')
 	return b.String()
 }
 
@@ -217,7 +225,7 @@ func (c *Cache) marksStatement(tags []string) engine.Statement {
 	for _, tag := range tags {
 		args = append(args, stored(tag))
 	}
-	return engine.Statement{SQL: "SELECT COALESCE(max(mark),0) AS mark FROM quorate_cache_tags WHERE " + marked(len(tags), 2), Args: args}
+	return engine.Statement{SQL: c.greatestMark(marked(len(tags), 2)), Args: args}
 }
 
 // keepStatements stores the result of a computation that began from e, unless there is a newer fact. The second
@@ -225,7 +233,7 @@ func (c *Cache) marksStatement(tags []string) engine.Statement {
 func (c *Cache) keepStatements(key string, value []byte, e *entry, took, ttl time.Duration, tags []string) []engine.Statement {
 	version := nonce()
 	sql := `INSERT INTO quorate_cache (space,key,value,expires,until,took,version,written)
-SELECT ?1,?2,?3,?4,?5,?6,?7,?8 WHERE NOT EXISTS (SELECT 1 FROM quorate_cache_tags WHERE mark>?9 AND ` + marked(len(tags), 11) + `)
+SELECT ?1,?2,?3,?4,?5,?6,?7,?8 WHERE (` + c.greatestMark(marked(len(tags), 11)) + `)<=?9
 ON CONFLICT(space,key) DO UPDATE SET value=excluded.value, expires=excluded.expires, until=excluded.until, took=excluded.took,
 version=excluded.version, written=excluded.written WHERE quorate_cache.version=?10`
 	args := make([]engine.Value, 0, 10+len(tags))

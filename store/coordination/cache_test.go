@@ -277,3 +277,24 @@ func TestCO12_SweepNeverRemovesWhatIsRenewed(t *testing.T) {
 		}
 	})
 }
+
+func TestInvalidationOutlivesItsRequest(t *testing.T) {
+	bubble(t, func(f *fixture) {
+		c := f.cache(f.p, "pages", CacheOptions{})
+		for _, invalidate := range []func(context.Context) error{
+			func(ctx context.Context) error { return c.Delete(ctx, "k") },
+			func(ctx context.Context) error { return c.DeleteTags(ctx, "tag") },
+			c.Clear,
+		} {
+			f.set(c, "k", "stale", time.Hour, "tag")
+			f.ok(invalidate(f.ended()))
+			f.has(c, map[string]string{"k": ""})
+		}
+		defer f.tap.hang()()
+		began := time.Now()
+		f.is(c.Clear(f.ended()), engine.ErrOutcomeUnknown)
+		if took := time.Since(began); took > 2*f.p.limit {
+			f.Errorf("a silent database held up the caller for %v", took)
+		}
+	})
+}

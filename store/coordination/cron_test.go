@@ -2,13 +2,10 @@ package coordination
 
 import (
 	"errors"
-	"log/slog"
 	"strings"
 	"testing"
 	"time"
 	_ "time/tzdata"
-
-	"github.com/quorate/quorate/internal/testing/testkit"
 )
 
 func zone(t testing.TB, name string) *time.Location {
@@ -20,11 +17,10 @@ func zone(t testing.TB, name string) *time.Location {
 	return loc
 }
 
-func TestCronRunnerTakesAZoneAndWarnsOfAYearField(t *testing.T) {
+func TestCronRunnerTakesAZoneAndRefusesAYearField(t *testing.T) {
 	bubble(t, func(f *fixture) {
 		var l logbook
-		var log testkit.Buffer
-		r, run := f.runner(f.provider(WithLogger(slog.New(slog.NewTextHandler(&log, nil)))), l.options())
+		r, run := f.runner(f.p, l.options())
 		const spec = "CRON_TZ=Europe/Berlin 1 1 * * ?"
 		f.ok(r.Cron("zone", spec, l.job, JobOptions{}))
 		f.ok(r.Cron("both", spec, l.job, JobOptions{Location: zone(t, "Europe/Berlin")}))
@@ -32,10 +28,13 @@ func TestCronRunnerTakesAZoneAndWarnsOfAYearField(t *testing.T) {
 		if e, ok := errors.AsType[*CronError](err); !ok || e.Field != "time zone" || !errors.Is(err, ErrInvalid) {
 			t.Errorf("two zones: %v", err)
 		}
-		f.ok(r.Cron("year", "0 12 * * ? *", l.job, JobOptions{}))
-		if text := log.String(); strings.Count(text, "\n") != 1 || !strings.Contains(text, "job=year") {
-			t.Errorf("logged %q", text)
+		for _, spec := range []string{"0 12 * * ? *", "0 12 ? * 2 *"} {
+			err := r.Cron("year", spec, l.job, JobOptions{})
+			if e, ok := errors.AsType[*CronError](err); !ok || !strings.Contains(e.Reason, "ambiguous") {
+				t.Errorf("%s: %v", spec, err)
+			}
 		}
+		f.ok(r.Cron("seconds", "0 0 12 * * ?", l.job, JobOptions{}))
 		defer run()()
 		after(2 * time.Minute) // from midnight in UTC
 		if len(l.of("zone")) != 1 || len(l.of("both")) != 1 {

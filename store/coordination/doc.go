@@ -7,7 +7,7 @@
 //		return err
 //	}
 //	defer p.Close(ctx) // close the provider before the store
-//	lock, err := p.Lock("invoices", coordination.LockOptions{KeepAlive: true})
+//	lock, err := p.Lock("invoices", coordination.LockOptions{})
 //	if err != nil {
 //		return err
 //	}
@@ -23,9 +23,9 @@
 //
 // # Guarantees
 //
-// A lock is held under a lease, which expires unless it is renewed. The holder measures the lease
-// on its monotonic clock, starting before it sends the request. It therefore sees the lease expire
-// before any other process does, and cancels the lock's context.
+// A lock is held under a lease, which by default is renewed until the lock is released. The holder
+// measures the lease on its monotonic clock, starting before it sends the request. It therefore sees
+// the lease expire before any other process does, and cancels the lock's context.
 //
 // A paused process does not notice the expiry until it resumes, and an earlier write may still be
 // in transit. Each acquisition therefore has a fencing token, a number that is greater than that of
@@ -36,12 +36,12 @@
 //
 // # Clocks and crashes
 //
-// The database judges leases by the engine's clock ([engine.Now]): the host's for SQLite, and the
-// server's for PostgreSQL. On rqlite, each process uses its own clock, so leases must be much
-// longer than the clock skew. With NTP, a lease of 15 s is ample. Otherwise see
+// All processes judge leases by the database's clock: the host's for SQLite, the server's for
+// PostgreSQL, and the leader's for rqlite, which a provider reads once a minute while it is in use.
+// The clocks of the database's servers must differ by much less than a lease. Otherwise see
 // [WithoutSharedClock].
 //
-// A temporarily wrong clock does limited harm. A holder that crashes while its clock is ahead
+// A temporarily wrong clock does limited harm. A holder that crashes while the clock is ahead
 // blocks others for at most one lease, and cached values still expire. A periodic job stalls for at
 // most three intervals plus one minute, and logs the reason: see [Runner].
 //
@@ -56,7 +56,7 @@
 // If the response to an acquisition or renewal is lost, the provider resends the request with the
 // same random token, which makes it idempotent. If the caller has stopped waiting, any lock that
 // the request acquired is released in the background. A release is also resent, and still reports
-// the correct result.
+// the correct result. One that meets an outage is completed in the background.
 //
 // [Limiter.Allow] and [Cache.Set] are not idempotent, so they are never resent.
 //
@@ -65,6 +65,7 @@
 // A name has 1 to 200 bytes from A-Z a-z 0-9 . _ : / - and begins with a letter or digit.
 //
 // A lock's row is never deleted, because its fencing token must keep growing. For an unbounded set
-// of names, use [Provider.AcquireLease] instead. Its rows are deleted on release, or one to two
-// hours after they expire. On rqlite and with [WithoutSharedClock], only a release deletes them.
+// of names, use [Provider.AcquireLease] instead, with a new holder for each attempt. Its rows are
+// deleted on release, or one to two hours after they expire. On rqlite and with
+// [WithoutSharedClock], only a release deletes them.
 package coordination

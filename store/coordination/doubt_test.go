@@ -75,7 +75,7 @@ func TestLostAnswerStaysUnknownWhenTheNextAttemptFails(t *testing.T) {
 func TestResignationWithoutAnAnswerDoesNotSayThatItWasSucceeded(t *testing.T) {
 	bubble(t, func(f *fixture) {
 		a, b := f.election(f.p, ElectionOptions{}), f.election(f.provider(), ElectionOptions{})
-		f.stands(a, 0)
+		term := f.stands(a, 0).Term
 		f.tap.spoil(func(n int) (error, bool) {
 			if n == 1 { // between the release that worked and the one sent again
 				f.tap.spoil(nil)
@@ -83,7 +83,7 @@ func TestResignationWithoutAnAnswerDoesNotSayThatItWasSucceeded(t *testing.T) {
 			}
 			return lostOnce(n)
 		})
-		err := a.release(f.ctx, a.Holder(), 1)
+		err := a.release(f.ctx, a.Holder(), term)
 		f.is(err, engine.ErrOutcomeUnknown)
 		if errors.Is(err, ErrLost) {
 			f.Errorf("%v: it was released in time", err)

@@ -26,8 +26,7 @@ type ElectionOptions struct {
 	ID string
 
 	// Lease is how long other candidates wait after the leader's last renewal before they take
-	// over, unless they see that its process has died. The default is 15 s. On rqlite, it must be
-	// much longer than the clock skew between processes, unless you use [WithoutSharedClock].
+	// over, unless they see that its process has died. The default is 15 s.
 	Lease time.Duration
 
 	// RenewDeadline is how long a leader keeps leading after it sent its last successful renewal.

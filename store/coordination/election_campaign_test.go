@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"math/rand/v2"
+	"slices"
 	"sync"
 	"sync/atomic"
 	"testing"
@@ -169,7 +170,7 @@ func TestReleaseHandsOverWithinARetry(t *testing.T) {
 		}
 		after(2500 * time.Millisecond)
 		next, ok := b.Term()
-		if !ok || next.Number != term.Number+1 || next.Transitions != 1 {
+		if !ok || next.Number <= term.Number || next.Transitions != 1 {
 			f.Errorf("b leads: %v, %+v after %+v", ok, next, term)
 		}
 	})
@@ -287,7 +288,7 @@ func TestErrorsAreSurvivedUntilTheRenewDeadline(t *testing.T) {
 		}
 		a.net.set(nil, nil, nil)
 		after(3 * time.Second)
-		if now, ok := a.Term(); !ok || now.Number != term.Number+1 {
+		if now, ok := a.Term(); !ok || now.Number <= term.Number {
 			f.Errorf("a leads %+v after the outage: %v", now, ok)
 		}
 	})
@@ -356,7 +357,7 @@ func TestLeadReturnsWhatItsFunctionReturns(t *testing.T) {
 		errOwn := errors.New("own")
 		type key struct{}
 		got := a.Lead(context.WithValue(f.ctx, key{}, "kept"), func(ctx context.Context, term Term) error {
-			if !a.IsLeader() || term.Number != 1 || ctx.Value(key{}) != "kept" {
+			if !a.IsLeader() || term.Number <= 0 || ctx.Value(key{}) != "kept" {
 				f.Errorf("leads %v, term %+v, value %v", a.IsLeader(), term, ctx.Value(key{}))
 			}
 			after(5 * time.Second) // the lease is renewed meanwhile
@@ -509,11 +510,15 @@ func TestChangesAreReported(t *testing.T) {
 	inBubble(t, func(f *fixture) {
 		var mu sync.Mutex
 		var log []string
+		terms := []int64{0}
 		report := func(id string) func(Change) {
 			return func(c Change) {
 				mu.Lock()
 				defer mu.Unlock()
-				log = append(log, fmt.Sprintf("%s: %v %s %d", id, c.Leading, c.Leader.ID, c.Leader.Term))
+				if !slices.Contains(terms, c.Leader.Term) {
+					terms = append(terms, c.Leader.Term)
+				}
+				log = append(log, fmt.Sprintf("%s: %v %s %d", id, c.Leading, c.Leader.ID, slices.Index(terms, c.Leader.Term)))
 			}
 		}
 		a := f.campaign(f.voter("a", ElectionOptions{Lease: time.Second, OnChange: report("a")}, f.same()...))

@@ -28,9 +28,7 @@ func TestCO05_PausedLeader(t *testing.T) {
 			c.Send(path)
 			c.Receive()
 			c.Send("lead")
-			if answer := c.Receive(); answer != "1" {
-				t.Fatal(answer)
-			}
+			last := parseToken(t, c.Receive())
 			signal := func(s os.Signal) {
 				t.Helper()
 				if err := c.Cmd.Process.Signal(s); err != nil {
@@ -68,9 +66,10 @@ func TestCO05_PausedLeader(t *testing.T) {
 				case <-ctx.Done():
 					t.Fatal("the rival does not lead:", ctx.Err())
 				}
-				if term.Number != 2 || term.Transitions != 1 {
+				if term.Number <= last || term.Transitions != 1 {
 					t.Errorf("the rival leads term %+v", term)
 				}
+				last = term.Number
 				if accepted, err := fencedWrite(ctx, eng, term.Number); !accepted || err != nil {
 					t.Fatal(accepted, err)
 				}
@@ -84,8 +83,8 @@ func TestCO05_PausedLeader(t *testing.T) {
 			stop()
 			// It leads again, in a new term, without being started again.
 			c.Send("lead")
-			if term, answer := map[bool]string{true: "3", false: "2"}[rival], c.Receive(); answer < term {
-				t.Errorf("leads again in term %s, want %s or greater", answer, term)
+			if term := parseToken(t, c.Receive()); term <= last {
+				t.Errorf("leads again in term %d, after %d", term, last)
 			}
 		})
 	}

@@ -24,15 +24,16 @@ import (
 //
 // A lease lives if expires is beyond ?8: now, or 0 where no clock is shared. ?10 is the
 // version at which the leader ?11 was seen to be dead, or -1. ?6 is the greatest term that
-// the caller has seen, in case the row was deleted.
+// the caller has seen, in case the row was deleted. A new term is at least ?4: see lock_sql.go.
 //
 // The parser of rqlite 8.23 needs the quotes, because it takes ".e" for the beginning of a number.
 const standSQL = `INSERT INTO quorate_elections (name,holder,lease,acquired,renewed,expires,transitions,term,version,metadata)
-VALUES (?1,?2,?3,?4,?4,?5,0,?6+1,1,?7)
+VALUES (?1,?2,?3,?4,?4,?5,0,CASE WHEN ?6<?4 THEN ?4 ELSE ?6+1 END,1,?7)
 ON CONFLICT(name) DO UPDATE SET
  acquired=CASE WHEN quorate_elections.holder=?2 AND quorate_elections.term=?9 THEN quorate_elections.acquired ELSE excluded.acquired END,
  transitions=CASE WHEN quorate_elections.holder=?2 THEN quorate_elections.transitions ELSE quorate_elections.transitions+1 END,
- term=CASE WHEN quorate_elections.holder=?2 AND quorate_elections.term=?9 THEN quorate_elections.term ELSE quorate_elections.term+1 END,
+ term=CASE WHEN quorate_elections.holder=?2 AND quorate_elections.term=?9 THEN quorate_elections.term
+  WHEN quorate_elections.term<excluded.term THEN excluded.term ELSE quorate_elections.term+1 END,
  renewed=CASE WHEN quorate_elections.holder=?2 AND quorate_elections.renewed>?4 THEN quorate_elections.renewed ELSE ?4 END,
  expires=CASE WHEN quorate_elections.holder=?2 AND quorate_elections."expires">?5 THEN quorate_elections."expires" ELSE ?5 END,
  holder=excluded.holder, lease=excluded.lease,
@@ -55,7 +56,7 @@ type Leader struct {
 	// leader.
 	ID, Holder string
 	// Term is the fencing token: it grows with every new term, even one of the same
-	// leader.
+	// leader. See [Held.Token].
 	Term int64
 	// Transitions counts the changes from one holder to another.
 	Transitions int64

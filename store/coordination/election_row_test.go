@@ -44,7 +44,7 @@ func TestFirstTermHasNoTransition(t *testing.T) {
 		}
 		now := time.Now()
 		r := f.stands(e, 0)
-		if r == nil || r.Term != 1 || r.Transitions != 0 || !r.Acquired.Equal(now) || !r.Renewed.Equal(now) || !r.Expires.Equal(now.Add(time.Second)) {
+		if r == nil || r.Term != now.UnixMicro() || r.Transitions != 0 || !r.Acquired.Equal(now) || !r.Renewed.Equal(now) || !r.Expires.Equal(now.Add(time.Second)) {
 			f.Errorf("got %+v", r)
 		}
 		l, ok, err := e.Leader(f.ctx)
@@ -61,7 +61,7 @@ func TestRenewalKeepsTheTermAndReplacesTheRest(t *testing.T) {
 		after(300 * time.Millisecond)
 		e.opts.Lease, e.metadata = 2*time.Second, "{}"
 		r := f.stands(e, first.Term)
-		if r == nil || r.Term != 1 || r.Transitions != 0 || !r.Acquired.Equal(first.Acquired) {
+		if r == nil || r.Term != first.Term || r.Transitions != 0 || !r.Acquired.Equal(first.Acquired) {
 			f.Errorf("a renewal changed the term: %+v", r)
 		}
 		if r.Renewed.Sub(first.Renewed) != 300*time.Millisecond || r.Lease != 2*time.Second || len(r.Metadata) != 0 {
@@ -97,7 +97,7 @@ func TestCO02_RenewalByAnotherThanTheLeaderIsRefused(t *testing.T) {
 func TestLeaseEndsExactlyAtItsDeadline(t *testing.T) {
 	bubble(t, func(f *fixture) {
 		a, b := f.election(f.p, ElectionOptions{ID: "a", Lease: time.Second}), f.election(f.p, ElectionOptions{ID: "b", Lease: time.Second})
-		f.stands(a, 0)
+		first := f.stands(a, 0).Term
 		after(time.Second - time.Microsecond)
 		if r := f.stands(b, 0); r != nil {
 			f.Errorf("taken over before the deadline: %+v", r)
@@ -109,10 +109,10 @@ func TestLeaseEndsExactlyAtItsDeadline(t *testing.T) {
 		if l, ok, err := b.Leader(f.ctx); ok || err != nil {
 			f.Errorf("at the deadline %v leads, %v", l, err)
 		}
-		if r := f.stands(a, 1); r != nil {
+		if r := f.stands(a, first); r != nil {
 			f.Errorf("renewed at the deadline: %+v", r)
 		}
-		if r := f.stands(b, 0); r == nil || r.Term != 2 || r.Transitions != 1 || r.Holder != b.Holder() || !r.Acquired.Equal(r.Renewed) {
+		if r := f.stands(b, 0); r == nil || r.Term <= first || r.Transitions != 1 || r.Holder != b.Holder() || !r.Acquired.Equal(r.Renewed) {
 			f.Errorf("takeover at the deadline: %+v", r)
 		}
 	})
@@ -121,9 +121,9 @@ func TestLeaseEndsExactlyAtItsDeadline(t *testing.T) {
 func TestOwnExpiredLeaseBeginsATermWithoutATransition(t *testing.T) {
 	bubble(t, func(f *fixture) {
 		a := f.election(f.p, ElectionOptions{Lease: time.Second})
-		f.stands(a, 0)
+		first := f.stands(a, 0).Term
 		after(time.Second)
-		if r := f.stands(a, 0); r == nil || r.Term != 2 || r.Transitions != 0 || !r.Acquired.Equal(r.Renewed) {
+		if r := f.stands(a, 0); r == nil || r.Term <= first || r.Transitions != 0 || !r.Acquired.Equal(r.Renewed) {
 			f.Errorf("got %+v", r)
 		}
 	})
@@ -132,9 +132,9 @@ func TestOwnExpiredLeaseBeginsATermWithoutATransition(t *testing.T) {
 func TestStandingAnewWhileTheLeaseLivesBeginsATerm(t *testing.T) {
 	inBubble(t, func(f *fixture) {
 		a := f.election(f.p, ElectionOptions{Lease: time.Second})
-		f.stands(a, 0)
+		first := f.stands(a, 0).Term
 		after(time.Millisecond)
-		if r := f.stands(a, 0); r == nil || r.Term != 2 || r.Transitions != 0 || !r.Acquired.Equal(r.Renewed) {
+		if r := f.stands(a, 0); r == nil || r.Term <= first || r.Transitions != 0 || !r.Acquired.Equal(r.Renewed) {
 			f.Errorf("got %+v", r)
 		}
 	})
@@ -143,16 +143,16 @@ func TestStandingAnewWhileTheLeaseLivesBeginsATerm(t *testing.T) {
 func TestTermsGrowOverRelease(t *testing.T) {
 	inBubble(t, func(f *fixture) {
 		a, b := f.election(f.p, ElectionOptions{ID: "a"}), f.election(f.p, ElectionOptions{ID: "b"})
-		f.stands(a, 0)
-		f.ok(a.release(f.ctx, a.Holder(), 1))
-		f.is(a.release(f.ctx, a.Holder(), 1), ErrLost)
+		first := f.stands(a, 0).Term
+		f.ok(a.release(f.ctx, a.Holder(), first))
+		f.is(a.release(f.ctx, a.Holder(), first), ErrLost)
 		if _, ok, err := b.Leader(f.ctx); ok || err != nil {
 			f.Errorf("somebody leads after the release: %v", err)
 		}
-		if r := f.stands(b, 0); r == nil || r.Term != 2 || r.Transitions != 1 {
+		if r := f.stands(b, 0); r == nil || r.Term <= first || r.Transitions != 1 {
 			f.Errorf("got %+v", r)
 		}
-		f.is(a.release(f.ctx, a.Holder(), 1), ErrLost)
+		f.is(a.release(f.ctx, a.Holder(), first), ErrLost)
 		if r := f.looks(b); r.Holder != b.Holder() || r.expires == 0 {
 			f.Errorf("a released what b holds: %+v", r)
 		}
@@ -163,12 +163,12 @@ func TestLateRequestsOfALeaderDoNoHarm(t *testing.T) {
 	inBubble(t, func(f *fixture) {
 		a := f.election(f.p, ElectionOptions{Lease: time.Second})
 		sent := time.Now().UnixMicro()
-		f.stands(a, 0)
+		first := f.stands(a, 0).Term
 		after(500 * time.Millisecond)
-		r := f.stands(a, 1)
+		r := f.stands(a, first)
 		// A renewal from before, sent through the network for half a second.
 		late := statement(standSQL, engine.Text(a.name), engine.Text(a.Holder()), engine.Int(1_000_000), engine.Int(sent), engine.Int(sent+1_000_000),
-			engine.Int(0), engine.Text("{}"), f.p.judge(), engine.Int(1), engine.Int(never.version), engine.Text(never.holder))
+			engine.Int(0), engine.Text("{}"), f.p.judge(), engine.Int(first), engine.Int(never.version), engine.Text(never.holder))
 		late.Returning = true
 		if _, err := f.tap.Exec(f.ctx, []engine.Statement{late}); err != nil {
 			f.Fatal(err)
@@ -176,8 +176,8 @@ func TestLateRequestsOfALeaderDoNoHarm(t *testing.T) {
 		if now := f.looks(a); now.expires != r.expires || !now.Renewed.Equal(r.Renewed) {
 			f.Errorf("a late renewal shortened the lease from %+v to %+v", r, now)
 		}
-		f.ok(a.release(f.ctx, a.Holder(), 1))
-		for _, held := range []int64{0, 1} {
+		f.ok(a.release(f.ctx, a.Holder(), first))
+		for _, held := range []int64{0, first} {
 			if r := f.stands(a, held); r != nil {
 				f.Errorf("a candidacy that came after its release took the lease: %+v", r)
 			}
@@ -188,12 +188,12 @@ func TestLateRequestsOfALeaderDoNoHarm(t *testing.T) {
 func TestReleaseTellsTheTruthAfterALostAnswer(t *testing.T) {
 	inBubble(t, func(f *fixture) {
 		a, b := f.election(f.p, ElectionOptions{}), f.election(f.p, ElectionOptions{})
-		f.stands(a, 0)
+		first := f.stands(a, 0).Term
 		f.tap.spoil(lostOnce)
-		f.ok(a.release(f.ctx, a.Holder(), 1))
+		f.ok(a.release(f.ctx, a.Holder(), first))
 		f.tap.spoil(nil)
 		f.stands(b, 0)
-		f.is(a.release(f.ctx, a.Holder(), 1), ErrLost)
+		f.is(a.release(f.ctx, a.Holder(), first), ErrLost)
 	})
 }
 

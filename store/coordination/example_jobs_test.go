@@ -40,12 +40,12 @@ func ExampleElection_Lead() {
 	err = election.Lead(ctx, func(ctx context.Context, term coordination.Term) error {
 		// ctx ends when the leadership does. Whatever must not be done by two uses
 		// term.Number to tell who came later.
-		fmt.Println("leading in term", term.Number)
+		fmt.Println("leading after", term.Transitions, "transitions")
 		return nil // goes, and lets another lead
 	})
 	fmt.Println(err, election.IsLeader())
 	// Output:
-	// leading in term 1
+	// leading after 0 transitions
 	// <nil> false
 }
 

@@ -25,7 +25,7 @@ func Example() {
 	}
 	defer p.Close(ctx)
 
-	lock, err := p.Lock("invoices", coordination.LockOptions{Lease: 30 * time.Second, KeepAlive: true})
+	lock, err := p.Lock("invoices", coordination.LockOptions{})
 	if err != nil {
 		log.Fatal(err)
 	}
@@ -34,7 +34,7 @@ func Example() {
 		log.Fatal(err)
 	}
 	defer held.Release(ctx)
-	fmt.Println("held, with token", held.Token())
+	fmt.Println("holding", held.Name())
 	// Work under held.Context(): it ends when the lock may no longer be held.
 
 	other, err := p.Lock("invoices", coordination.LockOptions{})
@@ -44,7 +44,7 @@ func Example() {
 	_, err = other.TryAcquire(ctx)
 	fmt.Println(errors.Is(err, coordination.ErrWouldBlock), err)
 	// Output:
-	// held, with token 1
+	// holding invoices
 	// true acquire lock "invoices": would block
 }
 
@@ -70,7 +70,7 @@ func ExampleRWLock() {
 	if err != nil {
 		log.Fatal(err)
 	}
-	fmt.Println("writing as", writer.Token(), "poisoned:", writer.Poisoned())
+	fmt.Println("writing, poisoned:", writer.Poisoned())
 	reader, err := writer.Downgrade(ctx) // nobody writes in between
 	if err != nil {
 		log.Fatal(err)
@@ -79,13 +79,13 @@ func ExampleRWLock() {
 	if err != nil {
 		log.Fatal(err)
 	}
-	fmt.Printf("reading %d: %+v\n", reader.Generation(), state)
+	fmt.Println(state.Readers, "reading what it wrote:", reader.Generation() == writer.Token())
 	if err := reader.Release(ctx); err != nil {
 		log.Fatal(err)
 	}
 	// Output:
-	// writing as 1 poisoned: false
-	// reading 1: {Generation:1 Writing:false Readers:1 WaitingWriters:0}
+	// writing, poisoned: false
+	// 1 reading what it wrote: true
 }
 
 // A job that must not run twice within ten minutes, in whatever process.

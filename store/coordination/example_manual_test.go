@@ -2,17 +2,85 @@ package coordination_test
 
 import (
 	"context"
+	"crypto/rand"
+	"errors"
+	"net/http"
+	"net/http/httptest"
+	"strconv"
 	"testing"
 	"time"
 
 	"github.com/quorate/quorate/store/coordination"
 )
 
+// Each user may make 100 requests a minute, and 20 at once.
+func limitRequests(p *coordination.Provider, next http.Handler) (http.Handler, error) {
+	limiter, err := p.Limiter("api", coordination.Rate{Limit: 100, Window: time.Minute, Burst: 20})
+	if err != nil {
+		return nil, err
+	}
+	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		ctx, cancel := context.WithTimeout(r.Context(), 200*time.Millisecond) // otherwise an outage costs each request 5 s
+		defer cancel()
+		if d, err := limiter.Allow(ctx, userOf(r), 1); err == nil && !d.Allowed { // after an error, the request passes
+			w.Header().Set("Retry-After", strconv.Itoa(int(d.RetryAfter/time.Second)+1))
+			w.WriteHeader(http.StatusTooManyRequests)
+			return
+		}
+		next.ServeHTTP(w, r)
+	}), nil
+}
+
+// Concurrent callers share one rendering of a missing page.
+func productPage(ctx context.Context, p *coordination.Provider, id string) ([]byte, error) {
+	pages, err := p.Cache("pages", coordination.CacheOptions{})
+	if err != nil {
+		return nil, err
+	}
+	load := func(ctx context.Context) ([]byte, error) { return render(ctx, id) }
+	return pages.GetOrSet(ctx, "product/"+id, time.Hour, load, "catalog") // "catalog" is a tag
+}
+
+// Call this after the change has been committed.
+func catalogChanged(ctx context.Context, pages *coordination.Cache) error {
+	return pages.DeleteTags(ctx, "catalog")
+}
+
+// Many read the catalog at once, unless AcquireWrite holds or awaits the lock.
+func exportCatalog(ctx context.Context, p *coordination.Provider) error {
+	lock, err := p.RWLock("catalog", coordination.RWLockOptions{})
+	if err != nil {
+		return err
+	}
+	held, err := lock.AcquireRead(ctx)
+	if err != nil {
+		return err
+	}
+	defer held.Release(ctx)
+	return export(held.Context())
+}
+
+// One caller at a time ships an order.
+func shipAlone(ctx context.Context, p *coordination.Provider, order string) error {
+	holder := rand.Text()
+	working, cancel := context.WithTimeout(ctx, time.Minute) // it ends before the lease
+	defer cancel()
+	acquired, err := p.AcquireLease(ctx, "order/"+order, holder, time.Minute)
+	if err != nil {
+		return err
+	}
+	if !acquired {
+		return coordination.ErrWouldBlock
+	}
+	defer p.ReleaseLease(context.WithoutCancel(ctx), "order/"+order, holder)
+	return ship(working, order)
+}
+
 // docs/coordination.md shows what follows, up to the next line like this one.
 
 // One process at a time sends invoices.
 func sendInvoices(ctx context.Context, p *coordination.Provider) error {
-	lock, err := p.Lock("invoices", coordination.LockOptions{KeepAlive: true})
+	lock, err := p.Lock("invoices", coordination.LockOptions{}) // renewed until it is released
 	if err != nil {
 		return err
 	}
@@ -33,7 +101,7 @@ func sweepAlone(ctx context.Context, p *coordination.Provider) error {
 	return election.Lead(ctx, func(ctx context.Context, t coordination.Term) error { return sweep(ctx, t.Number) })
 }
 
-// Each tick runs at most once, in one of the processes.
+// Each tick runs at most once, in one of the processes, and never beside an earlier run.
 func runReports(ctx context.Context, p *coordination.Provider) error {
 	jobs, err := p.Runner(coordination.RunnerOptions{})
 	if err != nil {
@@ -59,6 +127,10 @@ func ownParts(ctx context.Context, p *coordination.Provider) error {
 var berlin = time.UTC
 
 func send(context.Context, int64) error                   { return nil }
+func render(_ context.Context, id string) ([]byte, error) { return []byte(id), nil }
+func userOf(r *http.Request) string                       { return r.RemoteAddr }
+func export(context.Context) error                        { return nil }
+func ship(context.Context, string) error                  { return nil }
 func sweep(context.Context, int64) error                  { return nil }
 func report(context.Context, coordination.Tick) error     { return nil }
 func handle(ctx context.Context, number int, token int64) { <-ctx.Done() }
@@ -66,11 +138,35 @@ func handle(ctx context.Context, number int, token int64) { <-ctx.Done() }
 func TestManualCodeWorks(t *testing.T) {
 	p, done := provide(t.Context())
 	defer done()
-	if err := sendInvoices(t.Context(), p); err != nil {
+	ctx := t.Context()
+	if err := errors.Join(sendInvoices(ctx, p), sweepAlone(ctx, p), exportCatalog(ctx, p), shipAlone(ctx, p, "1")); err != nil {
 		t.Error(err)
 	}
-	if err := sweepAlone(t.Context(), p); err != nil {
+	if page, err := productPage(ctx, p, "tea"); string(page) != "tea" || err != nil {
+		t.Errorf("%q, %v", page, err)
+	}
+	pages, err := p.Cache("pages", coordination.CacheOptions{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if err := catalogChanged(ctx, pages); err != nil {
 		t.Error(err)
+	}
+	if _, found, err := pages.Get(ctx, "product/tea"); found || err != nil {
+		t.Errorf("after the change: %v, %v", found, err)
+	}
+	handler, err := limitRequests(p, http.NotFoundHandler())
+	if err != nil {
+		t.Fatal(err)
+	}
+	isRefused := false
+	for i := 0; i < 1000 && !isRefused; i++ {
+		response := httptest.NewRecorder()
+		handler.ServeHTTP(response, httptest.NewRequest("GET", "/", nil))
+		isRefused = response.Code == http.StatusTooManyRequests
+	}
+	if !isRefused {
+		t.Error("no request was refused")
 	}
 	for _, run := range []func(context.Context, *coordination.Provider) error{runReports, ownParts} {
 		ctx, cancel := context.WithTimeout(t.Context(), 100*time.Millisecond)

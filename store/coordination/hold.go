@@ -11,7 +11,12 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-const kindLock = "lock"
+// The kinds of holds.
+const (
+	kindLock      = "lock"
+	kindReadLock  = "read lock"
+	kindWriteLock = "write lock"
+)
 
 // leaving is why a lease is given back before it ends.
 type leaving uint8
@@ -26,7 +31,7 @@ const (
 // lease that ended is never taken back, even if the database would allow it.
 type hold struct {
 	p     *Provider
-	kind  string // kindLock, "read lock", "write lock"
+	kind  string
 	name  string
 	token string
 	lease time.Duration
@@ -51,6 +56,8 @@ type hold struct {
 	over    error // why it is over, or nil; set only when ctx has ended and freed was called
 	leaving bool  // a release began: it is no longer certain, but not over
 	unclear bool  // a release was sent and not answered
+
+	isGivenUp atomic.Bool // it is over, or Release has returned; its value may acquire again
 
 	due     time.Time   // of the next renewal in the background; guarded by Provider.mu
 	failing atomic.Bool // the last renewal failed; after a stall two may overlap
@@ -104,6 +111,7 @@ func (h *hold) endLocked(why error) {
 			h.p.log.Warn("coordination: a lease is lost", "kind", h.kind, "name", h.name)
 		}
 	}
+	h.isGivenUp.Store(true)
 	h.freed()
 	h.cancel(why)
 	h.over = why
@@ -238,21 +246,41 @@ func (h *hold) prolong(sent time.Time) error {
 	return nil
 }
 
-// Release cancels the lock's context, and then releases the lock. The request runs in the
-// background for up to the provider's time limit. If ctx ends first, Release returns
-// [engine.ErrOutcomeUnknown], but the request continues. A deferred Release therefore works with a
-// cancelled context, provided that the process keeps running or calls [Provider.Close].
+// Release cancels the lock's context, and then releases the lock. It returns nil if the lock was held
+// until now, [ErrLost] if the lease had expired, and [ErrNotHeld] if it had already been released.
 //
-// Release returns nil if the lock was held until now, [ErrLost] if the lease had expired, and
-// [ErrNotHeld] if it had already been released. It is safe to retry after any other error. If
-// responses were lost and others have held the lock since, the outcome remains unknown, but this
-// process no longer holds the lock.
+// If ctx ends first, or the database is unavailable, Release returns [engine.ErrOutcomeUnknown].
+// The release then continues in the background, until it succeeds, the lease expires or the
+// provider is closed. A deferred Release therefore works with a cancelled context, provided that
+// the process keeps running or calls [Provider.Close]. If responses were lost and others have held
+// the lock since, the outcome remains unknown, but this process no longer holds the lock.
+//
+// Whatever Release returns, you can acquire the lock again through the same value. It is also safe
+// to call Release again.
 func (h *hold) Release(ctx context.Context) error {
 	if err := h.beginLeaving(); err != nil {
 		return h.fail("release", err)
 	}
+	isFirst := !h.isGivenUp.Load()
+	defer h.isGivenUp.Store(true)
 	answer := make(chan error, 1)
-	if !h.p.spawn(func(ctx context.Context) { answer <- h.vacate(ctx) }) {
+	isOpen := h.p.spawn(func(ctx context.Context) {
+		err := h.vacate(ctx)
+		if h.isOver() || !passing(err) {
+			answer <- err
+			return
+		}
+		answer <- doubtful(err)
+		if isFirst {
+			_ = h.p.outlast(err, h.Until(), func() error { // the caller has been told
+				if h.isOver() {
+					return nil
+				}
+				return h.vacate(ctx)
+			})
+		}
+	})
+	if !isOpen {
 		return h.fail("release", unsent(ErrClosed))
 	}
 	var err error
@@ -332,11 +360,14 @@ var errUntold = errors.New("other processes have held the lease since, so its ro
 // request that may still acquire it.
 func (h *hold) abandon(why leaving) {
 	h.p.spawn(func(ctx context.Context) {
-		err := persist(ctx, 2*h.p.limit, func(ctx context.Context) error {
-			_, err := h.p.writes.do(ctx, h.token, h.order(), h.vacating(why))
-			return err
-		})
-		if err != nil {
+		giveBack := func() error {
+			return persist(ctx, 2*h.p.limit, func(ctx context.Context) error {
+				_, err := h.p.writes.do(ctx, h.token, h.order(), h.vacating(why))
+				return err
+			})
+		}
+		end := time.Now().Add(h.lease)
+		if err := h.p.outlast(giveBack(), end, giveBack); err != nil {
 			h.p.log.Warn("coordination: failed to release an unused lease; other processes must wait for it to expire", "kind", h.kind, "name", h.name, "error", err)
 		}
 	})

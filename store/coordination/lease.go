@@ -33,12 +33,12 @@ const maxHolder = 1024
 // holder is an id that you choose for the owner, such as a worker's name. AcquireLease does not
 // wait for another holder. If holder already has the lock, the lease is reset to ttl, which may
 // shorten it. The lease starts before the call returns, so assume that it expires ttl after the
-// call began.
+// call began. Callers that pass the same holder do not exclude each other, so give each its own.
 //
 // The lease and a [Lock] with the same name exclude each other. Unlike a Lock, the lease has no
 // handle or fencing token, so any process that knows holder can renew or release it.
 //
-// A process whose clock is ahead can store an expiry time far in the future. If it then stops
+// While the database's clock is ahead, a holder stores an expiry time far in the future. If it then stops
 // renewing the lease, others need not wait until that time. A contender that keeps calling
 // AcquireLease, always through one Provider, gets the lease after trying for at most twice its ttl.
 //

@@ -27,7 +27,7 @@ func (p *Provider) sweepLeases() {
 func (p *Provider) removeAbandoned(ctx context.Context) error {
 	for after := engine.Text(""); ; {
 		began := time.Now()
-		page, err := p.read(ctx, "sweep", "", sweeping(abandonedSQL, after, p.now(-abandonedAfter), engine.Int(sweepRows)))
+		page, err := p.readBulk(ctx, "sweep", "", sweeping(abandonedSQL, after, p.now(-abandonedAfter), engine.Int(sweepRows)))
 		if err != nil {
 			return err
 		}
@@ -40,7 +40,7 @@ func (p *Provider) removeAbandoned(ctx context.Context) error {
 			}
 		}
 		if len(removals) > 0 {
-			_, err = p.do(ctx, "sweep", "~", removals...) // last in its request, as it locks many names
+			_, err = p.doBulk(ctx, "sweep", "~", removals...) // last in its request, as it locks many names
 		}
 		if err != nil || page[0].Len() < sweepRows || !retry.Sleep(ctx, time.Since(began)) {
 			return err

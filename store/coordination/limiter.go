@@ -3,6 +3,7 @@ package coordination
 import (
 	"cmp"
 	"context"
+	"fmt"
 	"time"
 
 	"github.com/quorate/quorate/store/engine"
@@ -52,8 +53,10 @@ type Decision struct {
 //
 //	max(tat, now) + c*e - now <= Burst*e
 //
-// and tat then becomes max(tat, now) + c*e. The stored tat is capped at now + Burst*e, so a clock
-// that was ahead cannot block a key for longer than an exhausted burst would.
+// and tat then becomes max(tat, now) + c*e. Requests can overtake each other, so now is never
+// earlier than it was for the key's previous request, unless the clock has been set back by more
+// than 10 s. The stored tat is capped at now + Burst*e, so a clock that was ahead blocks a key for
+// at most 10 s longer than an exhausted burst would.
 type Limiter struct {
 	p        *Provider
 	name     string
@@ -63,18 +66,33 @@ type Limiter struct {
 }
 
 // A row is removed when its tat has passed, which changes nothing for the key. stamp is the
-// instant of the last write, granted the cost it charged: 0 if it only corrected a tat that
-// was too far ahead.
+// latest instant of any call, and granted the number of calls that the last write allowed.
 
-// ?3 is now, ?4 now and the charge, ?5 now and the capacity, ?6 the charge, ?7 the
-// cost. The row changes if the charge is allowed, or if tat is too far ahead. The parser of rqlite 8 needs the quotes.
-const (
-	allowSQL = `INSERT INTO quorate_limits (name,key,tat,stamp,granted) VALUES (?1,?2,?4,?3,?7)
+// maxOvertaking is how much older than its row a request's instant may be. A greater difference means that the clock
+// was set back.
+const maxOvertaking = 10 * time.Second
+
+// allowStatements charges up to ?6 calls of ?4 each, as far as the capacity ?5 lasts. It always returns the row, so a refusal is
+// explained by the state that caused it. ?3 is now, and ?7 is maxOvertaking later.
+var allowStatements = [...]string{
+	engine.SQLite:     allowStatement("", "min", "max"),
+	engine.PostgreSQL: allowStatement("quorate_limits.", "least", "greatest"),
+}
+
+func allowStatement(table, least, greatest string) string {
+	now := fmt.Sprintf("CASE WHEN %[1]sstamp>?3 AND %[1]sstamp<=?7 THEN %[1]sstamp ELSE ?3 END", table)
+	used := fmt.Sprintf("%s(?5,%s(0,%stat-%s))", least, greatest, table, now)
+	granted := fmt.Sprintf("%s(?6,(?5-%s)/?4)", least, used)
+	// The parser of rqlite 8 needs the quotes.
+	return `INSERT INTO quorate_limits (name,key,tat,stamp,granted) VALUES (?1,?2,?3+?4*?6,?3,?6)
 ON CONFLICT(name,"key") DO UPDATE SET
- tat=CASE WHEN quorate_limits.tat>?5 THEN ?5 WHEN quorate_limits.tat>?3 THEN quorate_limits.tat+?6 ELSE ?4 END,
- granted=CASE WHEN quorate_limits.tat>?5 THEN 0 ELSE ?7 END, stamp=?3
-WHERE quorate_limits.tat+?6<=?5 OR quorate_limits.tat<=?3 OR quorate_limits.tat>?5
+ tat=` + now + `+` + used + `+?4*` + granted + `,
+ granted=` + granted + `,
+ stamp=` + now + `
 RETURNING tat,stamp,granted`
+}
+
+const (
 	peekSQL  = `SELECT tat-?3 AS gap FROM quorate_limits WHERE name=?1 AND key=?2`
 	resetSQL = `DELETE FROM quorate_limits WHERE name=?1 AND key=?2`
 )
@@ -108,7 +126,8 @@ func (p *Provider) Limiter(name string, r Rate) (*Limiter, error) {
 // Allow checks whether a request is within the rate limit of key, such as a user's id, and if so
 // charges it to that key. [Decision.Allowed] has the answer. cost is the number of units of
 // [Rate.Limit] that the request uses, from 1 to [Rate.Burst]. Keys follow the same rules as in a
-// [Cache].
+// [Cache]. Allow takes one request, in which concurrent calls with the same key and cost share a
+// statement.
 //
 // If the response is lost, Allow does not retry, because it could charge twice. It returns
 // [engine.ErrOutcomeUnknown], and the key may have been charged. Other errors are [ErrInvalid], or
@@ -121,30 +140,38 @@ func (l *Limiter) Allow(ctx context.Context, key string, cost int64) (Decision, 
 	if cost < 1 || cost > l.burst {
 		return Decision{}, invalid("cost", "is not between 1 and the burst")
 	}
-	charge := l.unit * cost
+	c := charge{l.name, key, l.unit * cost, l.capacity}
+	times := func(n int) []engine.Statement { return []engine.Statement{l.p.charging(c, int64(n))} }
 	// The name puts the charges of a request in order, as locking rows demands.
-	res, err := l.p.do(ctx, "charge limiter", l.name+"/"+key, engine.Statement{SQL: allowSQL, Returning: true, Args: []engine.Value{
-		engine.Text(l.name), stored(key), l.p.now(0), l.p.now(time.Duration(charge) * time.Microsecond),
-		l.p.now(time.Duration(l.capacity) * time.Microsecond), engine.Int(charge), engine.Int(cost),
-	}})
-	if err != nil {
-		return Decision{}, err
+	a := l.p.ask(ctx, l.p.bulkWrites, "charge limiter", l.name+"/"+key, payload{stmts: times(1), identity: c, times: times})
+	if a.err != nil {
+		return Decision{}, a.err
 	}
-	if res[0].Len() == 0 {
-		gap, err := l.gap(ctx, key)
-		if err != nil {
-			return Decision{}, err
-		}
-		return l.decide(gap, charge, false), nil
-	}
-	row := res[0].Fields(0, 3)
+	row := a.results[0].Fields(0, 3)
 	tat, _ := row[0].Int()
 	stamp, _ := row[1].Int()
 	granted, ok := row[2].Int()
 	if !ok {
 		return Decision{}, &Error{"charge limiter", l.name, errStored}
 	}
-	return l.decide(tat-stamp, charge, granted > 0), nil
+	// Each of the calls that shared the statement gets the decision that it would have got in its turn.
+	rank := int64(a.rank)
+	chargedLater := max(granted-1-rank, 0) * c.amount
+	return l.decide(tat-chargedLater-stamp, c.amount, rank < granted), nil
+}
+
+// charge is one call of Allow. Its numbers are microseconds.
+type charge struct {
+	limiter, key     string
+	amount, capacity int64
+}
+
+// charging returns the statement for n such calls.
+func (p *Provider) charging(c charge, n int64) engine.Statement {
+	return engine.Statement{SQL: allowStatements[p.traits.Dialect], Returning: true, Args: []engine.Value{
+		engine.Text(c.limiter), stored(c.key), p.now(0),
+		engine.Int(c.amount), engine.Int(c.capacity), engine.Int(min(n, c.capacity/c.amount)), p.now(maxOvertaking),
+	}}
 }
 
 // Peek returns the remaining allowance of key, without using any of it. [Decision.Allowed] reports
@@ -167,13 +194,13 @@ func (l *Limiter) Reset(ctx context.Context, key string) error {
 	if err := checkText("key", key); err != nil {
 		return err
 	}
-	_, err := l.p.do(ctx, "reset limiter", l.name, statement(resetSQL, engine.Text(l.name), stored(key)))
+	_, err := l.p.doBulk(ctx, "reset limiter", l.name+"/"+key, statement(resetSQL, engine.Text(l.name), stored(key)))
 	return err
 }
 
 // gap returns how far tat is ahead, in microseconds.
 func (l *Limiter) gap(ctx context.Context, key string) (int64, error) {
-	res, err := l.p.read(ctx, "read limiter", l.name, statement(peekSQL, engine.Text(l.name), stored(key), l.p.now(0)))
+	res, err := l.p.readBulk(ctx, "read limiter", l.name, statement(peekSQL, engine.Text(l.name), stored(key), l.p.now(0)))
 	if err != nil || res[0].Len() == 0 {
 		return 0, err
 	}

@@ -3,7 +3,6 @@ package coordination
 import (
 	"cmp"
 	"context"
-	"sync"
 	"time"
 
 	"github.com/quorate/quorate/store/engine"
@@ -12,8 +11,10 @@ import (
 // LockOptions configures a [Lock]. A zero field selects its default.
 type LockOptions struct {
 	// Lease is how long the lock is held unless it is renewed, at least 1 ms. A holder that dies
-	// blocks other hosts for that long. Processes on its own host can take over immediately. The
-	// default is 60 s, or 15 s with KeepAlive.
+	// blocks other hosts for that long. Processes on its own host can take over immediately.
+	//
+	// By default the lease is 15 s, or MinHold if that is longer, and is renewed until the lock is
+	// released. A lease that you set expires, unless you also set KeepAlive.
 	Lease time.Duration
 
 	// RetryInterval is how often a waiting call polls the lock, with 10% jitter. It must be at
@@ -22,7 +23,7 @@ type LockOptions struct {
 
 	// KeepAlive renews the lease in the background whenever a third of it has passed, until the
 	// lock is released or the provider is closed. Failed renewals are retried until the lease
-	// expires. The provider sends all due renewals in one request.
+	// expires. The provider sends all due renewals in one request. It is always on if Lease is 0.
 	KeepAlive bool
 
 	// MinHold keeps the lock unavailable for this long after it was acquired, even if it is
@@ -32,11 +33,8 @@ type LockOptions struct {
 }
 
 func (o *LockOptions) complete(kind string) error {
-	lease := time.Minute
-	if o.KeepAlive {
-		lease = 15 * time.Second
-	}
-	o.Lease = cmp.Or(o.Lease, lease)
+	o.KeepAlive = o.KeepAlive || o.Lease == 0
+	o.Lease = cmp.Or(o.Lease, max(15*time.Second, o.MinHold))
 	o.RetryInterval = cmp.Or(o.RetryInterval, 100*time.Millisecond)
 	switch {
 	case o.Lease < time.Millisecond || o.Lease > maxLease:
@@ -64,11 +62,10 @@ type Lock struct {
 	name string
 	opts LockOptions
 
-	anchor *anchor // under which a slot is taken next; changed only while it is not busy
+	anchor *anchor // under which a slot is taken next; changed only while it is idle
 
-	mu   sync.Mutex
-	busy bool
-	seen watched // used only by the call that has set busy
+	seat seat
+	seen watched // used only by the call that is acquiring
 }
 
 // Lock returns the named lock, without acquiring it or contacting the database. It can fail with
@@ -89,20 +86,25 @@ type Held struct {
 	hold
 	fence int64
 	sent  time.Time // when the request left that got it
+
+	mayBeNext bool // it has asked for the next turn: see lock_next.go
 }
 
 // Name returns the lock's name.
 func (h *Held) Name() string { return h.name }
 
 // Token returns the fencing token, a positive number that is greater than the token of every
-// earlier holder of this lock in this database. Pass it to the protected resource, which should
-// reject tokens lower than the highest that it has seen. A holder that was paused beyond its lease
-// can then do no harm.
+// earlier holder of this lock. Pass it to the protected resource, which should reject tokens lower
+// than the highest that it has seen. A holder that was paused beyond its lease can then do no harm.
+//
+// A token is at least the database's time in Unix microseconds, so tokens keep growing after a
+// backup is restored. They need 64 bits, and are not consecutive.
 func (h *Held) Token() int64 { return h.fence }
 
 // Acquire blocks until it has the lock or ctx ends. It keeps retrying while the database is
 // unavailable. Waiters in one process are served in order, and only the first of them polls the
-// database. There is no order between processes.
+// database. There is no order between processes, but a waiter that has seen another process take
+// the lock reserves the next turn, so none starves.
 //
 // If the lock is still taken at the context's deadline, Acquire fails with [ErrTimeout]. If ctx
 // ends in any other situation, the error matches the context's error and, during an outage, the
@@ -110,40 +112,29 @@ func (h *Held) Token() int64 { return h.fence }
 // lock, it is released in the background.
 //
 // Acquire can also fail with [ErrReentrant], [ErrClosed] or a permanent error from the engine.
-func (l *Lock) Acquire(ctx context.Context) (*Held, error) { return l.acquire(ctx, true) }
+func (l *Lock) Acquire(ctx context.Context) (*Held, error) { return l.acquire(ctx, untilFree) }
 
-// TryAcquire takes the lock if it is free, and fails with [ErrWouldBlock] otherwise. It sends one
-// write. If the lock already has a holder, it also sends one read to check whether that holder has
-// died. If the write's response is lost, it resends the write for up to the provider's time limit.
+// TryAcquire takes the lock if it is free and not reserved for a waiter, and fails with
+// [ErrWouldBlock] otherwise. It sends one write. If the lock already has a holder, it also sends
+// one read to check whether that holder has died. If the write's response is lost, it resends the
+// write for up to the provider's time limit.
 //
 // It can also fail with [ErrReentrant] or an error from the engine. After
 // [engine.ErrOutcomeUnknown], a lock that may have been acquired is released in the background.
-func (l *Lock) TryAcquire(ctx context.Context) (*Held, error) { return l.acquire(ctx, false) }
+func (l *Lock) TryAcquire(ctx context.Context) (*Held, error) { return l.acquire(ctx, once) }
 
-func (l *Lock) acquire(ctx context.Context, wait bool) (*Held, error) {
-	if !l.enter() {
-		return nil, &Error{"acquire lock", l.name, ErrReentrant}
-	}
-	h, err := l.contend(ctx, wait)
+func (l *Lock) acquire(ctx context.Context, wait persistence) (*Held, error) {
+	previous, err := l.seat.enter(kindLock)
 	if err != nil {
-		l.leave()
 		return nil, &Error{"acquire lock", l.name, err}
 	}
+	h, err := l.contend(ctx, wait, previous)
+	if err != nil {
+		l.seat.leave(nil)
+		return nil, &Error{"acquire lock", l.name, err}
+	}
+	l.seat.leave(&h.hold)
 	return h, nil
-}
-
-func (l *Lock) enter() bool {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	entered := !l.busy
-	l.busy = true
-	return entered
-}
-
-func (l *Lock) leave() {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	l.busy = false
 }
 
 // newHeld returns a hold with a new token, which has yet to be acquired and started.
@@ -154,6 +145,9 @@ func (l *Lock) newHeld() *Held {
 	}
 	h.renewal = func() engine.Statement { return l.p.lockRenew(h.name, h.token, h.lease) }
 	h.vacating = func(why leaving) []engine.Statement {
+		if why == unused && h.mayBeNext {
+			return append(l.leavingLine(h.token), l.releasing(h.token, 0)...)
+		}
 		var linger time.Duration
 		if why == released && l.opts.MinHold > 0 {
 			linger = l.opts.MinHold - time.Since(h.sent)
@@ -161,42 +155,41 @@ func (l *Lock) newHeld() *Held {
 		return l.releasing(h.token, linger)
 	}
 	h.vacated = func(ctx context.Context) (bool, error) { return l.p.lockVacated(ctx, h.name, h.token) }
-	h.freed = func() {
-		l.leave()
-		l.p.wakeFirst(h.order())
-	}
+	h.freed = func() { l.p.wakeFirst(h.order()) }
 	return h
 }
 
-func (l *Lock) contend(ctx context.Context, wait bool) (*Held, error) {
+func (l *Lock) contend(ctx context.Context, wait persistence, previous *hold) (*Held, error) {
 	h := l.newHeld()
-	seen := never // the revision at which it may be taken from a dead holder
-	c := contender{
-		p: l.p, queue: h.order(), pause: l.opts.RetryInterval,
-		try: func(ctx context.Context) (bool, error) {
-			h.sent = time.Now()
-			res, err := l.p.submit(ctx, h.token, h.order(), []engine.Statement{l.acquiring(h.token, seen)})
-			if err != nil || res[0].Len() == 0 {
-				return false, err
-			}
-			h.fence, _ = res[0].Row(0)[0].Int()
-			return h.start(h.sent)
-		},
-		look: func(ctx context.Context) (bool, error) {
-			row, err := l.p.lockRow(ctx, l.name)
-			if err != nil {
-				return false, err
-			}
-			seen = never
-			if anchor, tied := row.anchor(); tied && isSlot(l.name) {
-				return l.p.anchors.reclaimOne(ctx, l.name, anchor)
-			}
-			if row.live && (l.seen.idle(row.token, row.version) >= row.lease || dead(row.token)) {
-				seen = l.seen.revision
-			}
-			return !row.live || seen != never, nil
-		},
-		withdraw: func() { h.abandon(unused) },
+	seen := sighting{stale: never}
+	c := &contender{p: l.p, queue: h.order(), pause: l.opts.RetryInterval, withdraw: func() { h.abandon(unused) }}
+	c.try = func(ctx context.Context) (bool, error) {
+		h.sent = time.Now()
+		stmts := append(previous.pendingRelease(), l.acquiring(h.token, seen.stale))
+		at := len(stmts) - 1
+		if h.mayBeNext {
+			stmts = append(stmts, statement(becomeNextSQL, engine.Text(l.name), engine.Text(h.token)))
+		}
+		res, err := l.p.submit(ctx, h.token, h.order(), stmts)
+		if err != nil || res[at].Len() == 0 {
+			return false, err
+		}
+		h.fence, _ = res[at].Row(0)[0].Int()
+		c.fence = h.fence
+		return h.start(h.sent)
+	}
+	c.look = func(ctx context.Context) (_ bool, err error) {
+		if seen, err = l.look(ctx); err != nil {
+			return false, err
+		}
+		if _, heir := cutNext(seen.token); heir == h.token {
+			return true, nil
+		}
+		if c.isOvertaken(seen.fence) && seen.next == "" && !isSlot(l.name) {
+			h.mayBeNext, c.leaves = true, true
+			return true, nil
+		}
+		return seen.isFree, nil
 	}
 	if err := c.contend(ctx, wait); err != nil {
 		return nil, err
@@ -207,9 +200,33 @@ func (l *Lock) contend(ctx context.Context, wait bool) (*Held, error) {
 	return h, nil
 }
 
+// sighting is what a contender concludes from a lock's row.
+type sighting struct {
+	lockRow
+	isFree bool
+	stale  revision // at which the lock may be taken from a dead holder, or never
+}
+
+func (l *Lock) look(ctx context.Context) (s sighting, err error) {
+	s.stale = never
+	if s.lockRow, err = l.p.lockRow(ctx, l.name); err != nil {
+		return s, err
+	}
+	if anchor, tied := s.anchor(); tied && isSlot(l.name) {
+		s.isFree, err = l.p.anchors.reclaimOne(ctx, l.name, anchor)
+		return s, err
+	}
+	if s.live && (l.seen.idle(s.token, s.version) >= s.lease || dead(s.token)) {
+		s.stale = l.seen.revision
+	}
+	s.isFree = !s.live || s.stale != never
+	return s, nil
+}
+
 // LockState is a snapshot of a lock: see [Lock.State].
 type LockState struct {
-	// Held reports whether the lock is held, or still unavailable because of [LockOptions.MinHold].
+	// Held reports whether the lock is held, reserved for a waiter, or still unavailable because of
+	// [LockOptions.MinHold].
 	Held bool
 	// Token is the fencing token of the latest holder, or 0 if there was none.
 	Token int64
@@ -228,6 +245,7 @@ func (l *Lock) State(ctx context.Context) (LockState, error) {
 // lockRow is a row of quorate_locks.
 type lockRow struct {
 	token, released string
+	next            string // the token of the waiter that gets the next turn
 	fence, version  int64
 	lease           time.Duration
 	live            bool
@@ -242,7 +260,8 @@ func (p *Provider) lockRow(ctx context.Context, name string) (lockRow, error) {
 	row := res[0].Fields(0, 6)
 	var r lockRow
 	r.token, _ = row[0].Text()
-	r.released, _ = row[1].Text()
+	released, _ := row[1].Text()
+	r.released, r.next = cutNext(released)
 	r.fence, _ = row[2].Int()
 	r.version, _ = row[3].Int()
 	r.lease = microseconds(row[4])

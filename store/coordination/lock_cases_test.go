@@ -26,7 +26,7 @@ func TestCO02_RenewalFromNonHolderIsRefused(t *testing.T) {
 		after(100 * time.Millisecond)
 		for _, rival := range []string{"rival", old.token, ""} {
 			for _, st := range []engine.Statement{
-				f.p.lockRenew("job", rival, time.Hour), f.p.lockRelease("job", rival, 0), f.p.lockRelease("job", rival, time.Hour),
+				f.p.lockRenew("job", rival, time.Hour), f.p.lockRelease("job", rival, 0, time.Second), f.p.lockRelease("job", rival, time.Hour, time.Second),
 			} {
 				res, err := f.p.do(f.ctx, "test", "job", st)
 				if err != nil || res[0].RowsAffected != 0 || res[0].Len() != 0 {

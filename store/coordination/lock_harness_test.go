@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/quorate/quorate/internal/base/clock"
 	"github.com/quorate/quorate/internal/base/faketime"
 	"github.com/quorate/quorate/store/engine"
 	"github.com/quorate/quorate/store/sqlite"
@@ -207,3 +208,60 @@ func (f *fixture) row(name string) (token string, fence, version, deadline int64
 
 // after waits for d in the bubble's time.
 func after(d time.Duration) { <-time.After(d) }
+
+// distant is an engine whose requests take a round trip. It reads the clock when a request leaves, as rqlite's does.
+type distant struct {
+	engine.Engine
+	rtt time.Duration
+}
+
+func (f *fixture) distantProvider(rtt time.Duration, opts ...Option) *Provider {
+	f.Helper()
+	return f.providerOn(clock.Engine{Engine: distant{f.tap, rtt}, Own: offBy(0)}, opts...)
+}
+
+func (e distant) Exec(ctx context.Context, stmts []engine.Statement) ([]engine.Result, error) {
+	after(e.rtt / 2)
+	defer after(e.rtt / 2)
+	return e.Engine.Exec(ctx, stmts)
+}
+
+func (e distant) Query(ctx context.Context, level engine.Consistency, stmts []engine.Statement) ([]engine.Result, error) {
+	after(e.rtt / 2)
+	defer after(e.rtt / 2)
+	return e.Engine.Query(ctx, level, stmts)
+}
+
+// offBy is the clock of a process that is ahead by this much.
+type offBy time.Duration
+
+func (d offBy) TimeOfDay() time.Time { return time.Now().Add(time.Duration(d)) }
+
+// hang makes the writes to come wait, until the function that it returns is called.
+func (e *tap) hang() (resume func()) {
+	e.mu.Lock()
+	defer e.mu.Unlock()
+	hold := make(chan struct{})
+	e.hold = hold
+	return func() { close(hold) }
+}
+
+// ended returns a context that has been cancelled.
+func (f *fixture) ended() context.Context {
+	ctx, cancel := context.WithCancel(f.ctx)
+	cancel()
+	return ctx
+}
+
+// statements counts those of all writes since the last call of spoil.
+func (e *tap) statements() (n int) {
+	e.mu.Lock()
+	defer e.mu.Unlock()
+	for _, stmts := range e.execs {
+		n += len(stmts)
+	}
+	return n
+}
+
+// firstSecond is greater than the fences that are given out in the first second of fake time, and less than later ones.
+var firstSecond = time.Date(2000, 1, 1, 0, 0, 1, 0, time.UTC).UnixMicro()

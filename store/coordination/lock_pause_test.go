@@ -6,6 +6,7 @@ import (
 	"context"
 	"fmt"
 	"os"
+	"strconv"
 	"syscall"
 	"testing"
 	"time"
@@ -23,9 +24,7 @@ func TestCO05_PausedHolder(t *testing.T) {
 			p, eng, path := opened(t)
 			c := childprocess.Spawn(t, "hold")
 			c.Send(path)
-			if answer := c.Receive(); answer != "1" {
-				t.Fatal(answer)
-			}
+			last := parseToken(t, c.Receive())
 			signal := func(s os.Signal) {
 				t.Helper()
 				if err := c.Cmd.Process.Signal(s); err != nil {
@@ -48,6 +47,7 @@ func TestCO05_PausedHolder(t *testing.T) {
 				if h, err = l.Acquire(ctx); err != nil {
 					t.Fatal(err)
 				}
+				last = h.Token()
 				if accepted, err := fencedWrite(ctx, eng, h.Token()); !accepted || err != nil {
 					t.Fatal(accepted, err)
 				}
@@ -71,11 +71,20 @@ func TestCO05_PausedHolder(t *testing.T) {
 			}
 			// It goes on with a new token, without being started again.
 			c.Send("again")
-			if token, answer := map[bool]string{true: "3", false: "2"}[rival], c.Receive(); answer != token {
-				t.Errorf("acquired again with token %q, want %s", answer, token)
+			if token := parseToken(t, c.Receive()); token <= last {
+				t.Errorf("acquired again with token %d, after %d", token, last)
 			}
 		})
 	}
+}
+
+func parseToken(t *testing.T, answer string) int64 {
+	t.Helper()
+	token, err := strconv.ParseInt(answer, 10, 64)
+	if err != nil {
+		t.Fatal(answer)
+	}
+	return token
 }
 
 // stopOutside stops a process that uses the file of eng, but not within a

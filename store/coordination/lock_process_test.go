@@ -249,7 +249,7 @@ func TestCO06_ContendersOfSeveralProcesses(t *testing.T) {
 	if n := number(t, eng, "SELECT n FROM guarded"); n != want {
 		t.Errorf("counted to %d, want %d", n, want)
 	}
-	if n := number(t, eng, "SELECT fence FROM quorate_locks WHERE name='fought'"); n != want {
-		t.Errorf("fence %d, want %d", n, want)
+	if n := number(t, eng, "SELECT fence-(SELECT token FROM guarded) FROM quorate_locks WHERE name='fought'"); n != 0 {
+		t.Errorf("the fence is %d above the last holder's", n)
 	}
 }

@@ -15,26 +15,32 @@ import (
 // released is the token of the latest holder that released in time. It tells a release
 // whose answer was lost from a lease that was lost, and keeps an acquire that arrives
 // after the release of its own token from taking the lock.
+//
+// A restored database does not know which fences it has given out. So a fence is at least the present time in
+// microseconds, which counting cannot overtake. The same holds for generations and terms.
 
 // lockAcquireSQL takes a lock that is vacant or expired, or whose holder ?7 was seen to be
 // dead at version ?6. For its live holder, whose answer was lost, it renews. ?4 is the
 // instant, ?5 the new deadline; a request that arrives late must not shorten a lease,
-// nor that of a slot which was tied meanwhile.
-const lockAcquireSQL = `INSERT INTO quorate_locks(name,token,released,fence,version,lease_us,deadline_us) VALUES(?1,?2,'',1,1,?3,?5)
+// nor that of a slot which was tied meanwhile. ?8 is the least fence.
+const lockAcquireSQL = `INSERT INTO quorate_locks(name,token,released,fence,version,lease_us,deadline_us) VALUES(?1,?2,'',?8,1,?3,?5)
 ON CONFLICT(name) DO UPDATE SET
-fence=quorate_locks.fence+CASE WHEN quorate_locks.token=?2 AND quorate_locks.deadline_us>?4 THEN 0 ELSE 1 END,
+fence=CASE WHEN quorate_locks.token=?2 AND quorate_locks.deadline_us>?4 THEN quorate_locks.fence ELSE ` + nextFence + ` END,
 ` + lockTakeOver
+
+const nextFence = `CASE WHEN quorate_locks.fence<excluded.fence THEN excluded.fence ELSE quorate_locks.fence+1 END`
 
 const lockTakeOver = `deadline_us=CASE WHEN quorate_locks.token=?2 AND quorate_locks.deadline_us>?5 THEN quorate_locks.deadline_us ELSE ?5 END,
 lease_us=CASE WHEN quorate_locks.token=?2 AND quorate_locks.deadline_us>?4 THEN quorate_locks.lease_us ELSE ?3 END,
 token=?2,version=quorate_locks.version+1
-WHERE quorate_locks.released<>?2 AND (quorate_locks.deadline_us<=?4 OR quorate_locks.token=?2 OR (quorate_locks.version=?6 AND quorate_locks.token=?7))
+WHERE quorate_locks.released<>?2 AND (quorate_locks.deadline_us<=?4 OR quorate_locks.token=?2 OR (quorate_locks.version=?6 AND quorate_locks.token=?7)
+OR quorate_locks.token` + isNext + `)
 RETURNING fence`
 
 func (p *Provider) lockAcquire(name, token string, lease time.Duration, seen revision) engine.Statement {
 	return engine.Statement{SQL: lockAcquireSQL, Returning: true, Args: []engine.Value{
 		engine.Text(name), engine.Text(token), engine.Int(micros(lease)), p.judge(), p.now(lease),
-		engine.Int(seen.version), engine.Text(seen.holder),
+		engine.Int(seen.version), engine.Text(seen.holder), p.now(0),
 	}}
 }
 
@@ -75,7 +81,9 @@ func (p *Provider) lockRenewMany(holds []*hold) engine.Statement {
 	return engine.Statement{SQL: sql.String(), Args: args, Returning: true}
 }
 
-const lockReleaseSQL = `UPDATE quorate_locks SET token='',released=?2,version=version+1,deadline_us=0
+// lockReleaseSQL vacates the row, or keeps it for the next waiter with the lease ?4 and the deadline ?5: see lock_next.go.
+const lockReleaseSQL = `UPDATE quorate_locks SET token=CASE WHEN ` + hasNextOther + ` THEN released ELSE '' END,
+deadline_us=CASE WHEN ` + hasNextOther + ` THEN ?5 ELSE 0 END,lease_us=?4,released=?2,version=version+1
 WHERE name=?1 AND token=?2 AND deadline_us>?3`
 
 // lockLingerSQL releases a lock that stays closed for a while, under a token that
@@ -83,10 +91,10 @@ WHERE name=?1 AND token=?2 AND deadline_us>?3`
 const lockLingerSQL = `UPDATE quorate_locks SET token=?4,released=?2,version=version+1,lease_us=?5,deadline_us=?6
 WHERE name=?1 AND token=?2 AND deadline_us>?3`
 
-func (p *Provider) lockRelease(name, token string, linger time.Duration) engine.Statement {
+func (p *Provider) lockRelease(name, token string, linger, turn time.Duration) engine.Statement {
 	args := []engine.Value{engine.Text(name), engine.Text(token), p.judge()}
 	if linger <= 0 {
-		return engine.Statement{SQL: lockReleaseSQL, Args: args}
+		return engine.Statement{SQL: lockReleaseSQL, Args: append(args, engine.Int(micros(turn)), p.now(turn))}
 	}
 	return engine.Statement{SQL: lockLingerSQL, Args: append(args, engine.Text(rand.Text()), engine.Int(micros(linger)), p.now(linger))}
 }

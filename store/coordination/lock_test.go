@@ -18,8 +18,8 @@ func TestLockIsExclusiveAndItsTokenGrows(t *testing.T) {
 	inBubble(t, func(f *fixture) {
 		a, b := f.lock("job", LockOptions{}), f.lock("job", LockOptions{})
 		h := f.acquire(a)
-		if h.Token() != 1 || h.Name() != "job" || !h.Valid() {
-			t.Errorf("token %d, name %q, valid %v; want 1, job, true", h.Token(), h.Name(), h.Valid())
+		if h.Token() != time.Now().UnixMicro() || h.Name() != "job" || !h.Valid() {
+			t.Errorf("token %d, name %q, valid %v; want the time, job, true", h.Token(), h.Name(), h.Valid())
 		}
 		_, err := b.TryAcquire(f.ctx)
 		f.is(err, ErrWouldBlock)
@@ -31,14 +31,14 @@ func TestLockIsExclusiveAndItsTokenGrows(t *testing.T) {
 		f.is(h.Renew(f.ctx), ErrNotHeld)
 		other, err := b.TryAcquire(f.ctx)
 		f.ok(err)
-		if other.Token() != 2 {
-			t.Errorf("token %d after a release, want 2", other.Token())
+		if other.Token() != h.Token()+1 { // no time has passed
+			t.Errorf("token %d after the release of %d", other.Token(), h.Token())
 		}
 		f.ok(other.Release(f.ctx))
 		again, err := a.TryAcquire(f.ctx)
 		f.ok(err)
-		if again.Token() != 3 {
-			t.Errorf("token %d, want 3", again.Token())
+		if again.Token() != other.Token()+1 {
+			t.Errorf("token %d after %d", again.Token(), other.Token())
 		}
 		f.ok(again.Release(f.ctx))
 	})
@@ -91,8 +91,8 @@ func TestLeaseEndsAtItsExactDeadline(t *testing.T) {
 		}
 		other, err := b.TryAcquire(f.ctx)
 		f.ok(err)
-		if other.Token() != 2 {
-			t.Errorf("token %d after a takeover, want 2", other.Token())
+		if other.Token() <= h.Token() {
+			t.Errorf("token %d after taking over from %d", other.Token(), h.Token())
 		}
 	}, ticking)
 }
@@ -146,8 +146,8 @@ func TestRenewalNeverTakesBackWhatEnded(t *testing.T) {
 		if n := f.tap.writes(); n != 0 {
 			t.Errorf("%d requests of a holder whose time was up, want none", n)
 		}
-		if _, fence, _, _ := f.row("job"); fence != 1 {
-			t.Errorf("fence %d, want 1", fence)
+		if _, fence, _, _ := f.row("job"); fence != h.Token() {
+			t.Errorf("fence %d, want %d", fence, h.Token())
 		}
 	})
 }
@@ -261,19 +261,21 @@ func TestDeadlineOfAWait(t *testing.T) {
 
 func TestLostAnswerToAnAcquire(t *testing.T) {
 	inBubble(t, func(f *fixture) {
-		for _, wait := range []bool{true, false} {
+		for _, wait := range []persistence{once, untilFree} {
+			after(time.Second)
 			f.tap.spoil(lostOnce)
+			first := time.Now().UnixMicro()
 			h, err := f.lock("job", LockOptions{}).acquire(f.ctx, wait)
 			if err != nil {
 				t.Fatal(err)
+			}
+			if h.Token() != first {
+				t.Errorf("token %d after an acquisition that was sent twice, want %d of the first", h.Token(), first)
 			}
 			if _, fence, _, _ := f.row("job"); fence != h.Token() {
 				t.Errorf("token %d, fence %d", h.Token(), fence)
 			}
 			f.ok(h.Release(f.ctx))
-		}
-		if _, fence, _, _ := f.row("job"); fence != 2 {
-			t.Errorf("fence %d after two acquisitions that were sent twice, want 2", fence)
 		}
 	})
 }
@@ -399,7 +401,7 @@ func TestMinHoldKeepsItClosed(t *testing.T) {
 		f.ok(h.Release(f.ctx)) // held long enough
 		h, err = l.TryAcquire(f.ctx)
 		f.ok(err)
-		if h.Token() != 3 {
+		if h.Token() != time.Now().UnixMicro() {
 			t.Errorf("token %d", h.Token())
 		}
 	})
@@ -422,7 +424,7 @@ func TestLockOptionsAndNames(t *testing.T) {
 		}
 		for _, o := range []LockOptions{
 			{Lease: -1}, {Lease: time.Microsecond}, {Lease: 1 << 62}, {RetryInterval: time.Microsecond}, {RetryInterval: -1},
-			{MinHold: -1}, {MinHold: 2 * time.Minute}, {Lease: time.Second, MinHold: 2 * time.Second},
+			{MinHold: -1}, {MinHold: 2 * maxLease}, {Lease: time.Second, MinHold: 2 * time.Second},
 		} {
 			if _, err := f.p.Lock("a", o); !errors.Is(err, ErrInvalid) {
 				t.Errorf("%+v: %v", o, err)

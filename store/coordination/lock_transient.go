@@ -26,14 +26,14 @@ const transientDeleteSQL = `DELETE FROM quorate_locks WHERE name=?1 AND released
 func (l *Lock) acquiring(token string, seen revision) engine.Statement {
 	stmt := l.p.lockAcquire(l.name, token, l.opts.Lease, seen)
 	if *hidden.Of(&l.transient) {
-		stmt.SQL, stmt.Args = transientAcquireSQL, append(stmt.Args, engine.Int(1+rand.Int64N(1<<52)))
+		stmt.SQL, stmt.Args[7] = transientAcquireSQL, engine.Int(1+rand.Int64N(1<<52))
 	}
 	return stmt
 }
 
 // releasing returns the statements that give the lock back.
 func (l *Lock) releasing(token string, linger time.Duration) []engine.Statement {
-	stmts := []engine.Statement{l.p.lockRelease(l.name, token, linger)}
+	stmts := []engine.Statement{l.p.lockRelease(l.name, token, linger, l.turnLength())}
 	if *hidden.Of(&l.transient) {
 		stmts = append(stmts, statement(transientDeleteSQL, engine.Text(l.name), engine.Text(token)))
 	}

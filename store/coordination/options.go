@@ -41,14 +41,14 @@ func WithLogger(l *slog.Logger) Option { return func(o *options) { o.log = l } }
 func WithTimeLimit(d time.Duration) Option { return func(o *options) { o.limit = d } }
 
 // WithSweepInterval sets how often expired cache and limiter rows are deleted, in small
-// transactions. The default is one minute.
+// transactions. The default is one minute. The first sweep follows a provider's first cache or
+// limiter within a few seconds.
 func WithSweepInterval(d time.Duration) Option { return func(o *options) { o.sweepInterval = d } }
 
-// WithoutSharedClock makes lease expiry independent of clock skew: the provider times other
+// WithoutSharedClock makes lease expiry independent of the database's clock: the provider times other
 // processes' leases on its own monotonic clock, instead of trusting their stored expiry times. Use
-// it on rqlite if the processes' clocks may differ by more than a small fraction of a lease. On
-// SQLite and PostgreSQL, all processes already share a clock. All processes on a database must
-// agree on this option.
+// it if that clock may jump, or if the clocks of the database's servers may differ by more than a
+// small fraction of a lease. All processes on a database must agree on this option.
 //
 // A contender then takes over only after it has seen the holder's row unchanged for a whole lease.
 // A takeover after a crash therefore takes up to two leases instead of one. The contender must keep

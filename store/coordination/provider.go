@@ -27,14 +27,20 @@ type Provider struct {
 	traits engine.Traits
 	writes *requestQueue
 	reads  *requestQueue
-	looks  looks
-	slots  slotWatch
-	id     string // random; in the tokens of slots
-	phase  int64  // of the times at which elections and slots wake, in nanoseconds
+	// Caches and limiters get as many calls as a service gets requests. They have queues of their own, so that no lease
+	// waits behind them.
+	bulkWrites, bulkReads *requestQueue
+
+	looks looks
+	slots slotWatch
+	id    string // random; in the tokens of slots
+	phase int64  // of the times at which elections and slots wake, in nanoseconds
 
 	silence      silence
 	skewedLeases leaseWatch
 	anchors      anchors
+	reaped       reapedNames
+	flights      flights
 	statistics   *statistics.Guard
 
 	ctx   context.Context // of background work; ends when Close gives up
@@ -66,7 +72,11 @@ func New(ctx context.Context, eng engine.Engine, opts ...Option) (*Provider, err
 	if err := migration.Coordination.Run(enginectx.WithIdentityWish(ctx, enginectx.EstablishIdentity), eng); err != nil {
 		return nil, fmt.Errorf("open the coordination provider: %w", err)
 	}
-	p := &Provider{options: o, eng: eng, traits: eng.Traits(), phase: rand.Int64N(int64(time.Hour)), quit: make(chan struct{})}
+	timed, err := withServerClock(enginectx.ByIndex.Mark(ctx), eng)
+	if err != nil {
+		return nil, fmt.Errorf("open the coordination provider: %w", err)
+	}
+	p := &Provider{options: o, eng: timed, traits: eng.Traits(), phase: rand.Int64N(int64(time.Hour)), quit: make(chan struct{})}
 	p.id = lease.KnowsStore8 + strconv.FormatUint(rand.Uint64(), 36)
 	p.anchors = anchors{p: p, taking: make(chan struct{}, 1), byLease: make(map[time.Duration]*anchor)}
 	p.slots = slotWatch{p: p, waiters: make(map[time.Duration][]*slotWaiter)}
@@ -76,18 +86,25 @@ func New(ctx context.Context, eng engine.Engine, opts ...Option) (*Provider, err
 		// because one without a renewal would otherwise hold up the renewals behind it.
 		return p.eng.Exec(p.forUrgent(ctx), stmts)
 	})
-	p.reads = newRequestQueue(eng, "query", o.limit, p.traits.Readers, p.traits.MaxBatchBytes, func(ctx context.Context, stmts []engine.Statement) ([]engine.Result, error) {
-		p.silence.begin()
-		results, err := p.eng.Query(enginectx.ByIndex.Mark(ctx), engine.Linearizable, stmts)
-		if err == nil {
-			p.silence.end()
-		}
-		return results, err
+	p.bulkWrites = newRequestQueue(eng, "exec", o.limit, p.traits.Writers, p.traits.MaxBatchBytes, func(ctx context.Context, stmts []engine.Statement) ([]engine.Result, error) {
+		p.statistics.Wrote(len(stmts))
+		return p.eng.Exec(enginectx.ByIndex.Mark(ctx), stmts)
 	})
+	p.reads = newRequestQueue(eng, "query", o.limit, p.traits.Readers, p.traits.MaxBatchBytes, p.query)
+	p.bulkReads = newRequestQueue(eng, "query", o.limit, p.traits.Readers, p.traits.MaxBatchBytes, p.query)
 	p.ctx, p.abort = context.WithCancelCause(context.Background())
 	p.statistics = statistics.NewGuard(eng, o.log)
 	p.statistics.Look(ctx)
 	return p, nil
+}
+
+func (p *Provider) query(ctx context.Context, stmts []engine.Statement) ([]engine.Result, error) {
+	p.silence.begin()
+	results, err := p.eng.Query(enginectx.ByIndex.Mark(ctx), engine.Linearizable, stmts)
+	if err == nil {
+		p.silence.end()
+	}
+	return results, err
 }
 
 // Close stops renewing leases, and waits for requests and releases in progress. If ctx ends first,
@@ -118,7 +135,7 @@ func (p *Provider) Close(ctx context.Context) error {
 		err = context.Cause(ctx)
 	}
 	// The tasks send requests, so the queues close after them.
-	err = cmp.Or(err, p.writes.Close(ctx), p.reads.Close(ctx))
+	err = cmp.Or(err, p.writes.Close(ctx), p.reads.Close(ctx), p.bulkWrites.Close(ctx), p.bulkReads.Close(ctx))
 	p.abort(ErrClosed)
 	if err != nil {
 		return fmt.Errorf("close the coordination provider: %w", err)
@@ -160,8 +177,12 @@ type Stats struct {
 
 // Stats returns a snapshot of the provider's counters, without contacting the database.
 func (p *Provider) Stats() Stats {
-	w, r := p.writes.Stats(), p.reads.Stats()
-	s := Stats{Writes: w.Items, WriteRequests: w.Batches, Reads: r.Items, ReadRequests: r.Batches, Lost: p.lost.Load()}
+	w, bulkW, r, bulkR := p.writes.Stats(), p.bulkWrites.Stats(), p.reads.Stats(), p.bulkReads.Stats()
+	s := Stats{
+		Writes: w.Items + bulkW.Items, WriteRequests: w.Batches + bulkW.Batches,
+		Reads: r.Items + bulkR.Items, ReadRequests: r.Batches + bulkR.Batches,
+		Lost: p.lost.Load(),
+	}
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	s.Leases = len(p.renew.holds)

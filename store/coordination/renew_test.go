@@ -2,6 +2,7 @@ package coordination
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"testing"
 	"testing/synctest"
@@ -34,8 +35,8 @@ func TestKeptAliveUntilReleased(t *testing.T) {
 		if n := f.tap.writes(); n != 0 {
 			t.Errorf("%d renewals after the release", n)
 		}
-		if f.acquire(l).Token() != 2 {
-			t.Error("the token did not grow by one")
+		if f.acquire(l).Token() <= h.Token() {
+			t.Error("the token did not grow")
 		}
 	})
 }
@@ -181,5 +182,29 @@ func TestLeaseThatEndedIsNotCaredFor(t *testing.T) {
 		if len(f.p.renew.holds) > 0 || f.p.renew.wake != nil {
 			t.Error("still under care")
 		}
+	})
+}
+
+func TestLocksWithoutOptionsAreHeldUntilReleased(t *testing.T) {
+	bubble(t, func(f *fixture) {
+		other := f.provider()
+		rw := func(p *Provider, name string) *RWLock {
+			l, err := p.RWLock(name, RWLockOptions{})
+			f.ok(err)
+			return l
+		}
+		held := f.acquire(f.lock("job", LockOptions{}))
+		lingering := f.acquire(f.lock("rare", LockOptions{MinHold: time.Minute}))
+		expiring := f.acquire(f.lock("short", LockOptions{Lease: time.Minute}))
+		writing, reading := f.write(rw(f.p, "a")), f.read(rw(f.p, "b"))
+		after(3 * time.Minute)
+		_, err := f.lockOf(other, "job", LockOptions{}).TryAcquire(f.ctx)
+		f.is(err, ErrWouldBlock)
+		for _, name := range []string{"a", "b"} {
+			_, err = rw(other, name).TryAcquireWrite(f.ctx)
+			f.is(err, ErrWouldBlock)
+		}
+		f.ok(errors.Join(held.Release(f.ctx), lingering.Release(f.ctx), writing.Release(f.ctx), reading.Release(f.ctx)))
+		f.is(expiring.Release(f.ctx), ErrLost)
 	})
 }

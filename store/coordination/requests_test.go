@@ -327,8 +327,8 @@ func TestReaderLeavesAndOthersGetTheirAnswer(t *testing.T) {
 			}
 			return send()
 		})
-		for range 5 {
-			all.Go(func() { f.has(c, map[string]string{"k": "v"}) })
+		for _, key := range []string{"a", "b", "c", "d", "e"} { // equal reads would be one statement
+			all.Go(func() { f.has(c, map[string]string{key: ""}) })
 		}
 		all.Wait()
 		if failed.Load() == 0 {

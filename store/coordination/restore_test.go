@@ -2,6 +2,7 @@ package coordination
 
 import (
 	"context"
+	"strings"
 	"sync"
 	"testing"
 	"time"
@@ -83,5 +84,49 @@ func TestNewHolderAtARememberedVersionKeepsItsLease(t *testing.T) {
 				}, WithoutSharedClock())
 			})
 		}
+	}
+}
+
+func TestTokensKeepGrowingAfterARestore(t *testing.T) {
+	takes := map[string]func(f *fixture) (token int64){
+		"quorate_locks": func(f *fixture) int64 {
+			held := f.acquire(f.lock("job", LockOptions{}))
+			f.ok(held.Release(f.ctx))
+			return held.Token()
+		},
+		"quorate_rwlocks": func(f *fixture) int64 {
+			held := f.write(f.rwlock(RWLockOptions{}))
+			f.ok(held.Release(f.ctx))
+			return held.Token()
+		},
+		"quorate_elections": func(f *fixture) (token int64) {
+			f.ok(f.election(f.p, ElectionOptions{}).Lead(f.ctx, func(_ context.Context, t Term) error { token = t.Number; return nil }))
+			return token
+		},
+		"quorate_locks WHERE name='~orders/0'": func(f *fixture) (token int64) {
+			slots, err := f.p.Slots("orders", 1, SlotsOptions{})
+			f.ok(err)
+			ctx, cancel := context.WithCancel(f.ctx)
+			f.is(slots.Run(ctx, func(_ context.Context, s *Slot) { token = s.Token; cancel() }), context.Canceled)
+			return token
+		},
+	}
+	for rows, take := range takes {
+		t.Run(rows, func(t *testing.T) {
+			inBubble(t, func(f *fixture) {
+				table, _, _ := strings.Cut(rows, " ")
+				take(f)
+				f.foreign("CREATE TABLE backup AS SELECT * FROM " + rows)
+				for _, restore := range []string{"INSERT OR REPLACE INTO " + table + " SELECT * FROM backup", "DELETE FROM " + rows} {
+					take(f)
+					last := take(f)
+					after(time.Second)
+					f.foreign(restore)
+					if token := take(f); token <= last {
+						f.Errorf("token %d follows %d after %s", token, last, restore)
+					}
+				}
+			})
+		})
 	}
 }

@@ -29,7 +29,8 @@ type JobOptions struct {
 	// CatchUp is how many missed scheduled times are run, oldest first, however late they are; up
 	// to 100. By default only the latest one is run, if it is within Grace.
 	CatchUp int
-	// Overlap starts the job on schedule even if its previous run in this process has not finished.
+	// Overlap starts the job on schedule even if its previous run has not finished. By default a job
+	// has one run at a time across all processes.
 	Overlap bool
 	// Location is the time zone of a cron expression. The default is UTC.
 	Location *time.Location
@@ -42,7 +43,7 @@ type Missed struct {
 	Job string
 	// After is the last claimed tick before the missed ones. Last is the last missed tick.
 	After, Last time.Time
-	// Count is the number of missed ticks, capped at 1,000.
+	// Count is the number of missed ticks.
 	Count int
 	// Reason explains why the ticks were not run.
 	Reason MissedReason
@@ -55,9 +56,9 @@ type MissedReason string
 
 // These are the reasons why a job did not run at a scheduled time, which is called a tick.
 const (
-	// MissedLate means that no process claimed the tick in time.
+	// MissedLate means that no process could start the tick in time.
 	MissedLate MissedReason = "late"
-	// MissedBusy means that this process was still running an earlier tick of the job.
+	// MissedBusy means that a process was still running an earlier tick of the job.
 	MissedBusy MissedReason = "busy"
 	// MissedUnclear means that the outcome of the claim is unknown. Another process may have run
 	// the tick.
@@ -82,7 +83,8 @@ type Tick struct {
 }
 
 // Job is the function that a [Runner] calls at each scheduled time. Its context ends with the
-// context of [Runner.Run].
+// context of [Runner.Run]. Without [JobOptions.Overlap], it also ends, with the cause [ErrLost], if
+// the process cannot renew the job's lock and the next tick is due.
 type Job func(ctx context.Context, t Tick) error
 
 // Runner runs periodic jobs. Each scheduled time, called a tick, runs in just one of the processes
@@ -98,27 +100,26 @@ type Job func(ctx context.Context, t Tick) error
 //   - After downtime, the latest missed tick runs if it is within Grace, and the others are
 //     reported as missed. With [JobOptions.CatchUp], a limited number of recent ticks run, however
 //     late.
-//   - If this process is still running the job when a tick is due, it claims the tick and reports
-//     it as missed, unless [JobOptions.Overlap] is set. Ticks in different processes can still
-//     overlap. To prevent that, take a [Lock] in the job.
+//   - Runs do not overlap, unless [JobOptions.Overlap] is set, because each holds a [Lock]. A tick
+//     that is due while any process runs the job is reported as missed. With a CatchUp above 1, it
+//     waits instead. The run of a process that has died counts until its lease of 15 s expires.
 //   - A job's panic is reported in its [Run], and does not affect other jobs.
 //
 // # Wrong clocks
 //
-// Ticks are due by the engine's clock. On rqlite, each process uses its own clock, so the fastest
-// clock decides.
+// Ticks are due by the database's clock.
 //
-// A process whose clock is ahead claims future ticks, which stalls the job. Once that clock is
-// corrected or its process stops, the stall lasts at most three of the job's longest intervals plus
+// While that clock is ahead, future ticks are claimed, which stalls the job. Once it is
+// corrected, the stall lasts at most three of the job's longest intervals plus
 // one minute, excluding database outages. Ticks during the stall are not run. A claim more than 5 s
 // ahead causes a warning in the log.
 //
 // If a claim is at most a minute ahead, the runner waits for that time. If it is further ahead, the
 // schedule is rewound to the present, and the ticks that ran early run again. This is the only
-// exception to "at most once". On SQLite and PostgreSQL, the rewind is immediate. On rqlite, the
-// process's own clock could be behind, so it first waits until two ticks have gone unclaimed, and
-// then for another minute. That minute shrinks to 5 s if the process was already running and its
-// own clock has not jumped.
+// exception to "at most once". On SQLite and PostgreSQL, the rewind is immediate. On rqlite, a
+// new leader's clock could be behind, so the runner first waits until two ticks have gone unclaimed, and
+// then for another minute. That minute shrinks to 5 s if the process was already running and the
+// clock has not jumped since.
 type Runner struct {
 	p    *Provider
 	opts RunnerOptions
@@ -173,7 +174,8 @@ func (r *Runner) Every(name string, interval time.Duration, fn Job, o JobOptions
 // start at 5). A range may wrap around (SAT-SUN, 22-6). Months and weekdays may be names of at
 // least three letters. Sunday is 0 or 7, and ? means *. L is the last day of the month, FRIL its
 // last Friday, and MON#2 its second Monday. If neither day field begins with *, a day matches if
-// either field does.
+// either field does. There is no field for the year, so six fields with ? in the third or fifth are
+// refused as ambiguous.
 //
 // The shorthands @yearly, @annually, @monthly, @weekly, @daily, @midnight and @hourly are
 // supported. "@every 1h30m" works like [Runner.Every] and ignores time zones. It also accepts the
@@ -192,7 +194,7 @@ func (r *Runner) Cron(name, expr string, fn Job, o JobOptions) error {
 		return err
 	}
 	if cron.EndsWithYear(ticks) {
-		r.p.log.Warn("coordination: six cron fields begin with seconds; if the last one is meant as the year, leave it out", "job", name, "expression", expr)
+		return &CronError{Expr: expr, Reason: "is ambiguous: six fields begin with seconds; leave out the year, or write * for ?"}
 	}
 	return r.add(name, ticks, fn, o)
 }
@@ -203,6 +205,10 @@ func (r *Runner) add(name string, ticks cron.Schedule, fn Job, o JobOptions) err
 		return err
 	}
 	s.watch.ticks = ticks
+	lock, err := r.p.jobLock(name)
+	if err != nil {
+		return err
+	}
 	o.Grace = cmp.Or(o.Grace, r.opts.Grace)
 	switch {
 	case fn == nil:
@@ -222,7 +228,7 @@ func (r *Runner) add(name string, ticks cron.Schedule, fn Job, o JobOptions) err
 			return &Error{"add job", name, invalid("name", "is taken by another job of this runner")}
 		}
 	}
-	r.jobs = append(r.jobs, &job{JobOptions: o, r: r, schedule: s, ticks: ticks, fn: fn})
+	r.jobs = append(r.jobs, &job{JobOptions: o, r: r, schedule: s, lock: lock, ticks: ticks, fn: fn})
 	return nil
 }
 

@@ -29,6 +29,7 @@ type job struct {
 	JobOptions
 	r        *Runner
 	schedule *Schedule
+	lock     *Lock
 	ticks    cron.Schedule
 	fn       Job
 
@@ -61,6 +62,10 @@ func (j *job) loop(ctx context.Context, fail context.CancelCauseFunc) {
 // step settles what is due, and returns how long to wait for the next tick. After an error
 // it may be called again.
 func (j *job) step(ctx context.Context) (time.Duration, error) {
+	if err := j.watchLock(ctx); err != nil {
+		return 0, err
+	}
+	asked := time.Now()
 	fired, now, err := j.schedule.begin(ctx)
 	if err != nil {
 		return 0, err
@@ -77,7 +82,7 @@ func (j *job) step(ctx context.Context) (time.Duration, error) {
 		return maxNap, nil
 	}
 	if !due.After(now) {
-		return 0, j.settle(ctx, now)
+		return 0, j.settle(ctx, clockReading{server: now, local: asked})
 	}
 	return due.Sub(now), nil
 }
@@ -97,19 +102,30 @@ func (j *job) stall(fired, now time.Time) time.Duration {
 }
 
 // settle claims and runs what is due up to now.
-func (j *job) settle(ctx context.Context, now time.Time) error {
-	run := recent(j.ticks, j.last, now, max(j.CatchUp, 1))
-	missed := Missed{Job: j.schedule.name, After: j.last, Reason: MissedLate}
-	missed.Count, missed.Last = count(j.ticks, j.last, run[0])
-	tooLate := j.CatchUp == 0 && now.Sub(run[0]) > j.Grace
+func (j *job) settle(ctx context.Context, now clockReading) error {
+	run := recent(j.ticks, j.last, now.server, max(j.CatchUp, 1))
+	missed := Missed{Job: j.schedule.name, After: j.last, Reason: MissedLate, Count: cron.Count(j.ticks, j.last, run[0])}
+	tooLate := j.CatchUp == 0 && now.server.Sub(run[0]) > j.Grace
 	if tooLate {
 		missed.Count, missed.Last = missed.Count+1, run[0]
+	} else if missed.Count > 0 {
+		missed.Last = recent(j.ticks, j.last, run[0].Add(-1), 1)[0]
 	}
-	for _, due := range run {
-		if !j.Overlap && j.CatchUp > 1 && !j.rest(ctx) {
-			return context.Cause(ctx)
+	var held *Held // the job's lock, until a run takes it over
+	defer func() {
+		if held != nil {
+			j.unlock(ctx, held)
 		}
-		won, err := j.schedule.Claim(ctx, due)
+	}()
+	for _, due := range run {
+		var err error
+		// Ticks that wait for each other are claimed under the lock, which keeps them in order.
+		if !j.Overlap && j.CatchUp > 1 && held == nil {
+			if held, err = j.awaitLock(ctx); err != nil {
+				return err
+			}
+		}
+		won, err := j.schedule.claim(ctx, due, j.patience(due, now))
 		if err != nil && engine.OutcomeOf(err) == engine.NotApplied {
 			return err
 		}
@@ -117,18 +133,27 @@ func (j *job) settle(ctx context.Context, now time.Time) error {
 			j.r.opts.OnMissed(missed)
 		}
 		missed.Count = 0
-		switch {
-		case err != nil:
-			j.r.opts.OnMissed(Missed{Job: j.schedule.name, After: j.last, Last: due, Count: 1, Reason: MissedUnclear, Err: err})
-		case !won || tooLate:
-		case !j.Overlap && j.busy():
-			j.r.opts.OnMissed(Missed{Job: j.schedule.name, After: j.last, Last: due, Count: 1, Reason: MissedBusy})
-		default:
-			j.start(ctx, due)
+		if err != nil {
+			j.miss(due, MissedUnclear, err)
+		} else if won && !tooLate {
+			j.start(ctx, due, now, held)
+			held = nil
 		}
 		j.last = due
 	}
 	return nil
+}
+
+// patience returns for how long a tick is worth waiting for the database.
+func (j *job) patience(due time.Time, now clockReading) time.Duration {
+	if j.CatchUp > 0 {
+		return maxLease
+	}
+	return max(j.Grace-now.TimeOfDay().Sub(due), 2*j.r.p.limit)
+}
+
+func (j *job) miss(due time.Time, why MissedReason, err error) {
+	j.r.opts.OnMissed(Missed{Job: j.schedule.name, After: j.last, Last: due, Count: 1, Reason: why, Err: err})
 }
 
 func (j *job) busy() bool {
@@ -143,27 +168,34 @@ func (j *job) busy() bool {
 	}
 }
 
-// rest waits until the latest body has ended.
-func (j *job) rest(ctx context.Context) bool {
-	if j.idle == nil {
-		return true
+// start runs a tick that this process has claimed, or reports why it cannot. held is the job's lock, or nil.
+func (j *job) start(ctx context.Context, due time.Time, now clockReading, held *Held) {
+	if !j.Overlap && (held == nil || !held.Valid()) {
+		var err error
+		switch held, err = j.lockIfIdle(ctx, j.patience(due, now)); {
+		case errors.Is(err, ErrWouldBlock):
+			j.miss(due, MissedBusy, nil)
+			return
+		case err != nil:
+			j.miss(due, MissedLate, err)
+			return
+		}
 	}
-	select {
-	case <-j.idle:
-		return true
-	case <-ctx.Done():
-		return false
+	running, cancel := context.WithCancelCause(ctx)
+	unlock := func() {}
+	if held != nil {
+		nextTick := now.local.Add(j.ticks.Next(due).Sub(now.server))
+		unlock = j.keepLock(ctx, held, nextTick, func() { cancel(ErrLost) })
 	}
-}
-
-func (j *job) start(ctx context.Context, due time.Time) {
 	idle := make(chan struct{})
 	j.idle = idle
 	j.bodies.Go(func() {
 		defer close(idle)
+		defer cancel(nil)
+		defer unlock()
 		begun := time.Now()
 		t := Tick{j.schedule.name, due}
-		err := j.guarded(ctx, t)
+		err := j.guarded(running, t)
 		j.r.opts.OnRun(Run{t, err, time.Since(begun)})
 	})
 }
@@ -176,9 +208,6 @@ func (j *job) guarded(ctx context.Context, t Tick) (err error) {
 	}()
 	return j.fn(ctx, t)
 }
-
-// maxCount bounds the counting of missed ticks.
-const maxCount = 1000
 
 // recent returns the last n ticks in (after, now], the oldest first. There is at
 // least one. However long the time, it looks only at its end.
@@ -201,20 +230,4 @@ func recent(ticks cron.Schedule, after, now time.Time, n int) []time.Time {
 			return found
 		}
 	}
-}
-
-// count returns how many ticks are in (after, before), up to maxCount, and the last
-// of them all.
-func count(ticks cron.Schedule, after, before time.Time) (n int, last time.Time) {
-	for t := ticks.Next(after); !t.IsZero() && t.Before(before); t = ticks.Next(t) {
-		n++
-		if n == maxCount {
-			break
-		}
-		last = t
-	}
-	if n == maxCount {
-		last = recent(ticks, after, before.Add(-1), 1)[0]
-	}
-	return n, last
 }

@@ -165,7 +165,7 @@ func TestCO09_DowntimeIsNotMadeUpByAStorm(t *testing.T) {
 		{30 * 24 * time.Hour, JobOptions{Grace: 2 * time.Hour}, 1, 719},
 		{3 * time.Hour, JobOptions{CatchUp: 5}, 3, 0},
 		{30 * 24 * time.Hour, JobOptions{CatchUp: 5}, 5, 715},
-		{90 * 24 * time.Hour, JobOptions{CatchUp: 1}, 1, 1000}, // counting ends
+		{90 * 24 * time.Hour, JobOptions{CatchUp: 1}, 1, 2159},
 	} {
 		t.Run(fmt.Sprint(c.down, c.opts.CatchUp, c.opts.Grace), func(t *testing.T) {
 			bubble(t, func(f *fixture) {

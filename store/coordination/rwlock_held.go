@@ -48,15 +48,12 @@ func (h *WriteHeld) Poisoned() bool { return h.poisoned }
 // the database still records the write lock, so call Downgrade again or call Release. After
 // [engine.ErrOutcomeUnknown], the lock is released in the background.
 func (h *WriteHeld) Downgrade(ctx context.Context) (*ReadHeld, error) {
-	h.mu.Lock()
-	if h.over != nil {
-		defer h.mu.Unlock()
-		return nil, h.fail("downgrade", h.over)
+	if err := h.beginLeaving(); err != nil {
+		return nil, h.fail("downgrade", err)
 	}
-	h.leaving = true
-	h.mu.Unlock()
-	h.cancel(ErrNotHeld)
-	h.p.keepNoMore(&h.hold)
+	if h.isGivenUp.Load() { // its release continues in the background
+		return nil, h.fail("downgrade", ErrNotHeld)
+	}
 
 	read := h.l.newRead(h.token)
 	read.generation = h.generation
@@ -82,7 +79,7 @@ func (h *WriteHeld) Downgrade(ctx context.Context) (*ReadHeld, error) {
 		h.endLocked(ErrLost)
 		return nil, h.fail("downgrade", ErrLost)
 	}
-	h.freed = func() { h.l.become(rwReading) } // the object goes on as a reader's
+	h.l.seat.leave(&read.hold) // the object goes on as a reader's
 	h.endLocked(ErrNotHeld)
 	if h.l.opts.KeepAlive {
 		h.p.keep(&read.hold, sent)

@@ -12,8 +12,11 @@ import (
 // next writer learns of it. quorate_rwlock_holders has a row for each reader ('r') and
 // each waiting writer ('i'), and for one lease each token that has left ('x'). Those
 // make the answer to a release true that is sent again, and keep a request that arrives
-// after the release of its token from taking the lock. Expired rows go when the lock is
-// next acquired.
+// after the release of its token from taking the lock. Expired rows go with a later acquisition.
+//
+// The row of a waiting writer keeps the generation at which it began to wait. No writer that came at a later generation
+// enters before it. A reader that a writer has overtaken adds its row while that writer still holds the lock, which keeps
+// the next writer out.
 
 const (
 	kindReader = "r"
@@ -31,30 +34,42 @@ ON CONFLICT(name) DO UPDATE SET
 version=quorate_rwlocks.version+CASE WHEN quorate_rwlocks.deadline_us>0 AND (quorate_rwlocks.deadline_us<=?2 OR (quorate_rwlocks.version=?3 AND quorate_rwlocks.writer=?4)) THEN 1 ELSE 0 END,
 deadline_us=CASE WHEN quorate_rwlocks.deadline_us<=?2 OR (quorate_rwlocks.version=?3 AND quorate_rwlocks.writer=?4) THEN 0 ELSE quorate_rwlocks.deadline_us END`
 
-	rwReapSQL    = `DELETE FROM quorate_rwlock_holders WHERE name=?1 AND (deadline_us<=?2 OR (kind='x' AND deadline_us<=?3))`
-	rwReapOneSQL = `DELETE FROM quorate_rwlock_holders WHERE name=?1 AND kind=?2 AND token=?3 AND version=?4`
+	rwReapAllSQL     = `DELETE FROM quorate_rwlock_holders WHERE name=?1 AND (deadline_us<=?2 OR (kind='x' AND deadline_us<=?3))`
+	rwReapHoldersSQL = `DELETE FROM quorate_rwlock_holders WHERE name=?1 AND kind IN ('i','r') AND deadline_us<=?2`
+	rwReapIntentsSQL = `DELETE FROM quorate_rwlock_holders WHERE name=?1 AND kind='i' AND deadline_us<=?2`
+	rwReapOneSQL     = `DELETE FROM quorate_rwlock_holders WHERE name=?1 AND kind=?2 AND token=?3 AND version=?4`
 )
 
+// rwReadSQL passes waiting writers if ?5 is 1.
 const rwReadSQL = `INSERT INTO quorate_rwlock_holders(name,kind,token,version,lease_us,deadline_us,generation)
 SELECT ?1,'r',?2,1,?3,?4,l.generation FROM quorate_rwlocks l WHERE l.name=?1
 AND NOT EXISTS(SELECT 1 FROM quorate_rwlock_holders h WHERE h.name=?1 AND h.kind='x' AND h.token=?2)
-AND (EXISTS(SELECT 1 FROM quorate_rwlock_holders h WHERE h.name=?1 AND h.kind='r' AND h.token=?2)
-OR (l.deadline_us=0 AND NOT EXISTS(SELECT 1 FROM quorate_rwlock_holders h WHERE h.name=?1 AND h.kind='i')))
-ON CONFLICT(name,kind,token) DO UPDATE SET version=quorate_rwlock_holders.version+1,
+AND l.deadline_us=0 AND (?5=1 OR EXISTS(SELECT 1 FROM quorate_rwlock_holders h WHERE h.name=?1 AND h.kind='r' AND h.token=?2)
+OR NOT EXISTS(SELECT 1 FROM quorate_rwlock_holders h WHERE h.name=?1 AND h.kind='i'))
+ON CONFLICT(name,kind,token) DO UPDATE SET version=quorate_rwlock_holders.version+1,generation=excluded.generation,
 deadline_us=CASE WHEN quorate_rwlock_holders.deadline_us>?4 THEN quorate_rwlock_holders.deadline_us ELSE ?4 END
 RETURNING generation`
 
+// rwReadNextSQL adds or renews the row of a reader that waits for the present writer.
+const rwReadNextSQL = `INSERT INTO quorate_rwlock_holders(name,kind,token,version,lease_us,deadline_us,generation)
+SELECT ?1,'r',?2,1,?3,?4,l.generation FROM quorate_rwlocks l WHERE l.name=?1 AND l.deadline_us>0
+AND NOT EXISTS(SELECT 1 FROM quorate_rwlock_holders h WHERE h.name=?1 AND h.kind='x' AND h.token=?2)
+ON CONFLICT(name,kind,token) DO UPDATE SET version=quorate_rwlock_holders.version+1,
+deadline_us=CASE WHEN quorate_rwlock_holders.deadline_us>?4 THEN quorate_rwlock_holders.deadline_us ELSE ?4 END`
+
 // rwWriteSQL keeps poisoned as it is for a writer that has the lock already: sent again
-// after a lost answer, it must not clear the mark.
+// after a lost answer, it must not clear the mark. ?5 is the least generation: see lock_sql.go.
 const rwWriteSQL = `UPDATE quorate_rwlocks SET
-generation=generation+CASE WHEN writer=?2 AND deadline_us>0 THEN 0 ELSE 1 END,
+generation=CASE WHEN writer=?2 AND deadline_us>0 THEN generation WHEN generation<?5 THEN ?5 ELSE generation+1 END,
 poisoned=CASE WHEN writer=?2 AND deadline_us>0 THEN poisoned WHEN writer<>'' THEN 1 ELSE 0 END,
 deadline_us=CASE WHEN writer=?2 AND deadline_us>?4 THEN deadline_us ELSE ?4 END,
 writer=?2,version=version+1,lease_us=?3
 WHERE name=?1 AND released<>?2
 AND NOT EXISTS(SELECT 1 FROM quorate_rwlock_holders h WHERE h.name=?1 AND h.kind='x' AND h.token=?2)
 AND ((writer=?2 AND deadline_us>0)
-OR (deadline_us=0 AND NOT EXISTS(SELECT 1 FROM quorate_rwlock_holders h WHERE h.name=?1 AND h.kind='r')))
+OR (deadline_us=0 AND NOT EXISTS(SELECT 1 FROM quorate_rwlock_holders h WHERE h.name=?1 AND h.kind='r')
+AND NOT EXISTS(SELECT 1 FROM quorate_rwlock_holders h WHERE h.name=?1 AND h.kind='i' AND h.generation<coalesce(
+(SELECT m.generation FROM quorate_rwlock_holders m WHERE m.name=?1 AND m.kind='i' AND m.token=?2),quorate_rwlocks.generation))))
 RETURNING generation,poisoned`
 
 const (
@@ -96,14 +111,15 @@ AND NOT EXISTS(SELECT 1 FROM quorate_rwlock_holders h WHERE h.name=?1 AND h.kind
 ON CONFLICT(name,kind,token) DO UPDATE SET version=quorate_rwlock_holders.version+1,
 deadline_us=CASE WHEN quorate_rwlock_holders.deadline_us>?4 THEN quorate_rwlock_holders.deadline_us ELSE ?4 END`
 
-	rwForgetSQL = `DELETE FROM quorate_rwlock_holders WHERE name=?1 AND token=?2 AND kind<>'x'`
+	rwForgetSQL = `DELETE FROM quorate_rwlock_holders WHERE name=?1 AND kind IN ('i','r') AND token=?2`
 	rwGoneSQL   = `INSERT INTO quorate_rwlock_holders(name,kind,token,version,lease_us,deadline_us,generation) VALUES(?1,'x',?2,1,?3,?4,0)
 ON CONFLICT(name,kind,token) DO NOTHING`
 )
 
 const (
 	rwLookSQL    = `SELECT writer,released,version,lease_us,CASE WHEN deadline_us>?2 THEN 1 ELSE 0 END AS live,generation FROM quorate_rwlocks WHERE name=?1`
-	rwHoldersSQL = `SELECT kind,token,version,lease_us,CASE WHEN deadline_us>?2 THEN 1 ELSE 0 END AS live FROM quorate_rwlock_holders WHERE name=?1`
+	rwHoldersSQL = `SELECT kind,token,version,lease_us,CASE WHEN deadline_us>?2 THEN 1 ELSE 0 END AS live FROM quorate_rwlock_holders WHERE name=?1 AND kind IN ('i','r')`
+	rwReaderSQL  = `SELECT kind FROM quorate_rwlock_holders WHERE name=?1 AND kind IN ('r','x') AND token=?2 ORDER BY kind`
 )
 
 // rwStatement binds the name, the token, and further parameters.

@@ -64,10 +64,10 @@ func TestReadersShareAndWritersDoNot(t *testing.T) {
 		f.ok(b.Release(f.ctx))
 		f.is(b.Release(f.ctx), ErrNotHeld)
 		w := f.write(f.rwlock(o))
-		if w.Token() != 1 || w.Poisoned() {
+		if w.Token() <= 0 || w.Poisoned() {
 			t.Errorf("token %d, poisoned %v", w.Token(), w.Poisoned())
 		}
-		f.state(RWState{Generation: 1, Writing: true})
+		f.state(RWState{Generation: w.Token(), Writing: true})
 		_, err = f.rwlock(o).TryAcquireRead(f.ctx)
 		f.is(err, ErrWouldBlock)
 		_, err = f.rwlock(o).TryAcquireWrite(f.ctx)
@@ -76,12 +76,12 @@ func TestReadersShareAndWritersDoNot(t *testing.T) {
 		f.ok(w.Release(f.ctx))
 		f.is(w.Renew(f.ctx), ErrNotHeld)
 		r := f.read(f.rwlock(o))
-		if r.Generation() != 1 {
+		if r.Generation() != w.Token() {
 			t.Errorf("generation %d after the first writer", r.Generation())
 		}
 		f.ok(r.Renew(f.ctx))
 		f.ok(r.Release(f.ctx))
-		if w = f.write(f.rwlock(o)); w.Token() != 2 || w.Poisoned() {
+		if w = f.write(f.rwlock(o)); w.Token() <= r.Generation() || w.Poisoned() {
 			t.Errorf("token %d, poisoned %v", w.Token(), w.Poisoned())
 		}
 		f.ok(w.Release(f.ctx))
@@ -104,9 +104,9 @@ func TestWaitingWriterKeepsNewReadersOut(t *testing.T) {
 		}
 		f.ok(r.Release(f.ctx))
 		w := <-got
-		f.state(RWState{Generation: 1, Writing: true})
+		f.state(RWState{Generation: w.Token(), Writing: true})
 		f.ok(w.Release(f.ctx))
-		f.state(RWState{Generation: 1})
+		f.state(RWState{Generation: w.Token()})
 	})
 }
 
@@ -139,7 +139,7 @@ func TestExpiredWriterPoisonsTheNext(t *testing.T) {
 		o := RWLockOptions{Lease: time.Second}
 		w := f.write(f.rwlock(o))
 		other := f.write(f.rwlock(o)) // waits until the lease has ended
-		if !other.Poisoned() || other.Token() != 2 {
+		if !other.Poisoned() || other.Token() <= w.Token() {
 			t.Errorf("poisoned %v, token %d", other.Poisoned(), other.Token())
 		}
 		f.is(w.Renew(f.ctx), ErrLost)
@@ -182,16 +182,16 @@ func TestWriterDoesNotComeBackBehindAReader(t *testing.T) {
 func TestPoisonSurvivesALostAnswer(t *testing.T) {
 	inBubble(t, func(f *fixture) {
 		o := RWLockOptions{Lease: time.Second}
-		f.write(f.rwlock(o))
+		first := f.write(f.rwlock(o)).Token()
 		after(time.Second)
 		lost := false
 		f.tap.lose = func() bool { // the answer to the request that is granted
 			_, _, generation := f.rwrow()
-			lose := generation == 2 && !lost
+			lose := generation > first && !lost
 			lost = lost || lose
 			return lose
 		}
-		if w := f.write(f.rwlock(o)); !w.Poisoned() || w.Token() != 2 {
+		if w := f.write(f.rwlock(o)); !w.Poisoned() || w.Token() <= first {
 			t.Errorf("poisoned %v, token %d", w.Poisoned(), w.Token())
 		}
 		if !lost {
@@ -211,8 +211,8 @@ func TestRenewalOfAWriterAnsweredTooLatePoisons(t *testing.T) {
 		time.AfterFunc(500*time.Millisecond, func() { f.tap.spoil(nil); close(slow) })
 		f.is(w.Renew(f.ctx), ErrLost)
 		began := time.Now()
-		if w = f.write(f.rwlock(RWLockOptions{})); !w.Poisoned() || w.Token() != 2 {
-			t.Errorf("poisoned %v, token %d", w.Poisoned(), w.Token())
+		if next := f.write(f.rwlock(RWLockOptions{})); !next.Poisoned() || next.Token() <= w.Token() {
+			t.Errorf("poisoned %v, token %d", next.Poisoned(), next.Token())
 		}
 		if waited := time.Since(began); waited >= time.Second {
 			t.Errorf("the next writer waited %v, though nobody had the lock", waited)
@@ -223,7 +223,7 @@ func TestRenewalOfAWriterAnsweredTooLatePoisons(t *testing.T) {
 func TestPoisonSurvivesAWriterThatNeverKnewOfIt(t *testing.T) {
 	inBubble(t, func(f *fixture) {
 		o := RWLockOptions{Lease: time.Second}
-		f.write(f.rwlock(o))
+		first := f.write(f.rwlock(o)).Token()
 		after(time.Second)
 		if f.p.noSharedClock {
 			w := f.rwlock(o)
@@ -236,16 +236,16 @@ func TestPoisonSurvivesAWriterThatNeverKnewOfIt(t *testing.T) {
 		ctx, cancel := context.WithCancel(f.ctx)
 		f.tap.lose = func() bool { // it is granted, and nobody is there any longer
 			_, _, generation := f.rwrow()
-			if generation == 2 {
+			if generation > first {
 				cancel()
 			}
-			return generation == 2
+			return generation > first
 		}
 		_, err := f.rwlock(o).AcquireWrite(ctx)
 		f.is(err, context.Canceled)
 		synctest.Wait() // until it is given back
 		f.tap.lose = nil
-		if w := f.write(f.rwlock(o)); !w.Poisoned() || w.Token() != 3 {
+		if w := f.write(f.rwlock(o)); !w.Poisoned() || w.Token() <= first {
 			t.Errorf("poisoned %v, token %d", w.Poisoned(), w.Token())
 		}
 	})
@@ -345,11 +345,11 @@ func TestDowngradeThatFails(t *testing.T) {
 		f.is(err, engine.ErrOutcomeUnknown)
 		f.tap.spoil(nil)
 		after(time.Second)
-		f.state(RWState{Generation: 2}) // all is given back
+		f.state(RWState{Generation: w.Token()}) // all is given back
 		w = f.write(l)
 		f.foreign("UPDATE quorate_rwlocks SET deadline_us=0")
 		_, err = w.Downgrade(f.ctx)
 		f.is(err, ErrLost)
-		f.state(RWState{Generation: 3})
+		f.state(RWState{Generation: w.Token()})
 	})
 }

@@ -47,7 +47,7 @@ func (p *Provider) Schedule(name string) (*Schedule, error) {
 // Claim tries to reserve due, a scheduled time, for this caller, and reports whether it succeeded.
 // Times have microsecond precision. For each time, Claim returns true to at most one caller across
 // all processes. It returns false if a later time has already been claimed, or if due is more than
-// a minute ahead of the engine's clock.
+// a minute ahead of the database's clock.
 //
 // Claim a time before you do its work. The work then runs at most once, and is skipped if the
 // process crashes in between.
@@ -62,6 +62,11 @@ func (p *Provider) Schedule(name string) (*Schedule, error) {
 // been claimed in the meantime. After any other error, the call has claimed nothing. A time before
 // 1970 or after the year 9999 fails with [ErrInvalid].
 func (s *Schedule) Claim(ctx context.Context, due time.Time) (bool, error) {
+	return s.claim(ctx, due, 2*s.p.limit)
+}
+
+// claim is Claim for a caller that waits as long as patience for the outcome.
+func (s *Schedule) claim(ctx context.Context, due time.Time, patience time.Duration) (bool, error) {
 	if due.Unix() < 0 || due.Year() > 9999 {
 		return false, invalid("due", "is not between 1970 and 9999")
 	}
@@ -73,7 +78,7 @@ func (s *Schedule) Claim(ctx context.Context, due time.Time) (bool, error) {
 		stmts = []engine.Statement{s.repair(maxSkew, 0, math.MaxInt64), claim}
 	}
 	callers := ctx
-	ctx, cancel := context.WithTimeout(ctx, 2*s.p.limit)
+	ctx, cancel := context.WithTimeout(ctx, patience)
 	defer cancel()
 	for unclear := false; ; {
 		res, err := s.p.do(ctx, op, s.name, stmts...)
@@ -122,7 +127,8 @@ func (s *Schedule) repair(ahead time.Duration, first, last int64) engine.Stateme
 	return statement(repairSQL, engine.Text(s.name), s.p.now(0), s.p.now(ahead), engine.Int(first), engine.Int(last))
 }
 
-// alone reports whether this process has only its own clock to go by.
+// alone reports whether other processes may go by another clock: that of an earlier leader of rqlite, or in release 0.12
+// their own.
 func (s *Schedule) alone() bool { return s.p.traits.OwnClock }
 
 // damaged reports whether the claimed moment is the work of a clock that was far ahead.

@@ -17,7 +17,8 @@ import (
 // each slot continues as a single lock, so that only the locked one waits.
 
 // takeSetSQL takes those locks that are vacant or expired. ?1 and ?2 are the results of packTokens, ?3 is the lease, ?4
-// the new deadline and ?5 the instant. Unlike lockAcquireSQL it never changes a live row, even when it is repeated.
+// the new deadline, ?5 the instant and ?6 the least fence. Unlike lockAcquireSQL it never changes a live row, even when
+// it is repeated.
 var takeSetSQL = [...]string{
 	engine.SQLite:     insertSetFrom + `json_each(?1) AS w WHERE true` + takeIfExpired,
 	engine.PostgreSQL: insertSetFrom + `json_each_text(CAST(?1 AS json)) AS w` + takeIfExpired,
@@ -25,9 +26,9 @@ var takeSetSQL = [...]string{
 
 const (
 	insertSetFrom = `INSERT INTO quorate_locks(name,token,released,fence,version,lease_us,deadline_us)
-SELECT w.key,w.value||?2,'',1,1,CAST(?3 AS BIGINT),CAST(?4 AS BIGINT) FROM `
+SELECT w.key,w.value||?2,'',CAST(?6 AS BIGINT),1,CAST(?3 AS BIGINT),CAST(?4 AS BIGINT) FROM `
 	takeIfExpired = `
-ON CONFLICT(name) DO UPDATE SET token=excluded.token,fence=quorate_locks.fence+1,version=quorate_locks.version+1,
+ON CONFLICT(name) DO UPDATE SET token=excluded.token,fence=` + nextFence + `,version=quorate_locks.version+1,
 lease_us=excluded.lease_us,deadline_us=excluded.deadline_us
 WHERE quorate_locks.deadline_us<=?5 AND quorate_locks.released<>excluded.token`
 
@@ -50,7 +51,7 @@ func (s *Slots) takeSet(ctx context.Context, slots []*Slot) {
 	// The key keeps the release below from overtaking the acquisition.
 	key := s.name
 	err := s.writeSet(ctx, key, statement(takeSetSQL[s.p.traits.Dialect],
-		ids, suffix, engine.Int(micros(s.lock.Lease)), s.p.now(s.lock.Lease), s.p.judge()))
+		ids, suffix, engine.Int(micros(s.lock.Lease)), s.p.now(s.lock.Lease), s.p.judge(), s.p.now(0)))
 	if engine.HeldUp(err) {
 		s.takeEach(ctx, slots)
 		return
@@ -189,9 +190,8 @@ func (s *Slots) vacateSet(ctx context.Context, key, update string, slots []*Slot
 // writeSet sends a statement for a set, and repeats it while its outcome is unknown.
 func (s *Slots) writeSet(ctx context.Context, key string, stmt engine.Statement) error {
 	return persist(ctx, s.p.limit, func(ctx context.Context) error {
-		set := &operation{order: "lock " + s.name + "/", stmts: []engine.Statement{stmt}, isSet: true}
-		_, err := s.p.writes.doOperation(ctx, key, set)
-		return err
+		set := &operation{order: "lock " + s.name + "/", payload: payload{stmts: []engine.Statement{stmt}}, isSet: true}
+		return s.p.writes.doOperation(ctx, key, set).err
 	})
 }
 

@@ -68,7 +68,7 @@ func TestSetLeavesOutASlotThatAnotherHasJustTaken(t *testing.T) {
 		after(time.Second)
 		o.has(3)
 		f.is(stop(), context.Canceled)
-		if token, fence, _, _ := f.row("~orders/2"); token != "theirs" || fence != 1 {
+		if token, fence, _, _ := f.row("~orders/2"); token != "theirs" || fence > firstSecond {
 			f.Errorf("the other's row has the token %q and the fence %d", token, fence)
 		}
 	})
@@ -90,8 +90,8 @@ func TestRepeatedAcquisitionOfASetChangesNothing(t *testing.T) {
 		_, err = f.tap.Exec(f.ctx, late)
 		f.ok(err)
 		f.areTaken(0)
-		if fence := f.number("SELECT max(fence) FROM quorate_locks"); fence != 1 {
-			f.Errorf("a slot was taken %d times", fence)
+		if version := f.number("SELECT max(version) FROM quorate_locks WHERE fence>0"); version != 3 {
+			f.Errorf("a slot was written %d times, want to be taken, tied and released", version)
 		}
 	})
 }

@@ -136,12 +136,16 @@ func (s *Slots) awaitOverlapping(ctx context.Context, mine part) (abandoned bool
 		}
 		l := &Lock{p: s.p, name: s.lockName(p), opts: s.lock}
 		l.opts.RetryInterval /= 5
+		before, err := s.p.lockRow(ctx, l.name)
+		if err != nil {
+			return false, err
+		}
 		held, err := l.Acquire(ctx)
 		if err != nil {
 			return false, err
 		}
 		last, err := s.p.lockRow(ctx, l.name)
-		mayHaveDied := err != nil || held.Token() == row.fence+1 && last.released != row.token
+		mayHaveDied := err != nil || before.token != "" && last.released == before.released
 		abandoned = abandoned || mayHaveDied
 		s.released(held.Release(context.WithoutCancel(ctx)))
 	}

@@ -209,8 +209,8 @@ func TestRenewalFindsTheOneSlotThatWasTaken(t *testing.T) {
 			after(5 * time.Second)
 			f.eachHolds(workers, 7)
 			after(20 * time.Second)
-			if _, fence, _, _ := f.row("~name1/1"); fence != 1 {
-				f.Errorf("the slot beside it was taken %d times", fence)
+			if _, fence, _, _ := f.row("~name1/1"); fence > firstSecond {
+				f.Errorf("the slot beside it was taken again, with the fence %d", fence)
 			}
 		})
 	}

@@ -16,10 +16,13 @@ func (p *Provider) sweep() {
 	p.sweeper.Do(func() { p.keepSweeping(p.sweepInterval, p.sweepOnce) })
 }
 
-// keepSweeping sweeps after one sweep interval, and then after each pause, until the provider closes.
+// firstSweep comes soon, because a process may live for less than the sweep interval.
+const firstSweep = 2 * time.Second
+
+// keepSweeping sweeps soon, and then after each pause, until the provider closes.
 func (p *Provider) keepSweeping(pause time.Duration, sweep func(context.Context) error) {
 	p.spawn(func(ctx context.Context) {
-		for wait := p.sweepInterval; ; wait = pause {
+		for wait := min(p.sweepInterval, firstSweep); ; wait = pause {
 			select {
 			case <-time.After(jittered(wait, 0.2)):
 			case <-p.quit:
@@ -60,7 +63,7 @@ func (p *Provider) sweepOnce(ctx context.Context) error {
 	for {
 		began := time.Now()
 		// It locks rows of many names, so its name puts it last in a request.
-		limits, err := p.do(ctx, "sweep", "~", sweeping(sweepLimitsSQL[p.traits.Dialect], p.now(0), engine.Int(sweepRows)))
+		limits, err := p.doBulk(ctx, "sweep", "~", sweeping(sweepLimitsSQL[p.traits.Dialect], p.now(0), engine.Int(sweepRows)))
 		if err != nil {
 			return err
 		}
@@ -83,7 +86,7 @@ func sweeping(sql string, args ...engine.Value) engine.Statement {
 // they are gone already, another process is sweeping.
 func (p *Provider) sweepCaches(ctx context.Context) (more bool, err error) {
 	now, limit := p.now(0), engine.Int(sweepRows)
-	ended, err := p.read(ctx, "sweep", "", sweeping(endedEntriesSQL, now, limit), sweeping(endedTagsSQL, now, limit))
+	ended, err := p.readBulk(ctx, "sweep", "", sweeping(endedEntriesSQL, now, limit), sweeping(endedTagsSQL, now, limit))
 	if err != nil {
 		return false, err
 	}
@@ -104,7 +107,7 @@ func (p *Provider) sweepCaches(ctx context.Context) (more bool, err error) {
 		remove(sweepTagSQL, row, row[2])
 	}
 	for space, stmts := range removals {
-		res, err := p.do(ctx, "sweep cache", space, slices.Insert(stmts, 0, beginCache(space, 0))...)
+		res, err := p.doBulk(ctx, "sweep cache", space, slices.Insert(stmts, 0, beginCache(space, 0))...)
 		if err != nil {
 			return false, err
 		}

@@ -1,6 +1,7 @@
 package coordination
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -23,16 +24,34 @@ type queue struct {
 type obstacle struct {
 	held    bool  // by another, when the database last answered
 	trouble error // why it has not answered since
+	fence   int64 // the first fencing token that the queue has seen since it was last served, or 0
 }
 
 type turn struct {
 	first chan struct{} // closed when it is the first
 	wake  chan struct{} // gets a value when a holder in this process has released
+
+	isDismissed bool // it has left the queue, to try without being the first
+}
+
+// dismissFollowers lets all but the first of a queue try at once. Those that are refused queue up again.
+func (p *Provider) dismissFollowers(key string) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	q := p.waiting[key]
+	for _, t := range q.turns[1:] {
+		t.isDismissed = true
+		close(t.first)
+	}
+	q.turns = q.turns[:1]
 }
 
 func (p *Provider) stepOut(key string, t *turn) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
+	if t.isDismissed {
+		return
+	}
 	q := p.waiting[key]
 	i := slices.Index(q.turns, t)
 	q.turns = slices.Delete(q.turns, i, i+1)
@@ -68,21 +87,38 @@ type contender struct {
 	// were not answered, or, if leaves is true, also those that were refused.
 	withdraw func()
 	leaves   bool
-	// together lets the first try go ahead of the queue: many may be granted.
+	// together lets the first try go ahead of the queue, and the whole queue follow its first: many may be granted.
 	together bool
 
 	obstacle
 	turn       *turn
 	refused    bool // a try was answered
 	unanswered bool // a try was sent and not answered
+	follows    bool // the first of its queue has just been granted
+}
+
+// isOvertaken takes the latest holder's fencing token, and reports whether that holder came while this queue waited.
+func (c *contender) isOvertaken(fence int64) bool {
+	c.fence = cmp.Or(c.fence, fence)
+	return fence != c.fence
 }
 
 // jitter is the share by which pauses vary at random.
 const jitter = 0.1
 
-// contend tries until ctx ends, or, if wait is false, once, and again if a look then
-// shows that nobody is there. A request whose answer was lost is sent again.
-func (c *contender) contend(ctx context.Context, wait bool) (err error) {
+// persistence says for how long a contender tries.
+type persistence uint8
+
+const (
+	once          persistence = iota // until it meets a holder or an outage
+	untilAnswered                    // until it meets a holder, or its context ends
+	untilFree                        // until its context ends
+)
+
+// contend tries for as long as it is told to. Before it gives up because of a holder, it looks
+// whether that holder is still there. A request whose answer was lost is sent again.
+func (c *contender) contend(ctx context.Context, how persistence) (err error) {
+	wait := how == untilFree
 	if wait && !c.together {
 		if err := c.queueUp(ctx); err != nil {
 			return err
@@ -107,6 +143,9 @@ func (c *contender) contend(ctx context.Context, wait bool) (err error) {
 		granted, err := c.try(ctx)
 		c.heard(ctx, true, err)
 		if granted {
+			if c.together && c.turn != nil {
+				c.p.dismissFollowers(c.queue)
+			}
 			return nil
 		}
 		c.refused = c.refused || err == nil
@@ -130,9 +169,9 @@ func (c *contender) contend(ctx context.Context, wait bool) (err error) {
 			}
 			continue
 		case err == nil:
-		case wait && ctx.Err() != nil:
+		case how != once && ctx.Err() != nil:
 			return gaveUp(ctx, c.trouble)
-		case !passing(err), !wait && (!resend || time.Since(began) > c.p.limit):
+		case !passing(err), how == once && (!resend || time.Since(began) > c.p.limit):
 			return c.trouble
 		case resend:
 			pause = resendPause
@@ -143,8 +182,8 @@ func (c *contender) contend(ctx context.Context, wait bool) (err error) {
 	}
 }
 
-// queueUp waits until the caller is the first in its queue, and learns what the one before it
-// has met; or ctx ends, and it returns an error.
+// queueUp waits until the caller is the first in its queue or is dismissed, and learns what the one
+// before it has met; or ctx ends, and it returns an error.
 func (c *contender) queueUp(ctx context.Context) error {
 	p, t := c.p, &turn{first: make(chan struct{}), wake: make(chan struct{}, 1)}
 	p.mu.Lock()
@@ -164,13 +203,16 @@ func (c *contender) queueUp(ctx context.Context) error {
 	case <-ctx.Done():
 	}
 	p.mu.Lock()
-	c.held, c.trouble = c.held || q.met.held, q.met.trouble
+	c.held, c.trouble, c.fence = c.held || q.met.held, q.met.trouble, q.met.fence
+	c.follows = t.isDismissed
 	p.mu.Unlock()
 	if ctx.Err() != nil {
 		p.stepOut(c.queue, t)
 		return gaveUp(ctx, c.trouble)
 	}
-	c.turn = t
+	if !c.follows {
+		c.turn = t
+	}
 	return nil
 }
 

@@ -23,6 +23,8 @@ func (c *coord) stopped() (p, other *coordination.Provider, move func(d time.Dur
 	c.Helper()
 	now := new(hands)
 	now.Store(noon.UnixMicro())
-	open := func() *coordination.Provider { return c.provider(clock.Engine{Engine: shared{c.db.Engine}, Own: now}) }
+	open := func() *coordination.Provider {
+		return c.provider(clock.Shared{Engine: clock.Engine{Engine: shared{c.db.Engine}, Own: now}})
+	}
 	return open(), open(), func(d time.Duration) { now.Add(d.Microseconds()) }
 }

@@ -74,7 +74,7 @@ var electionCases = []coordinationCase{
 		if !isA || !isFirstTerm || !maps.Equal(l.Metadata, map[string]string{"of": "a", "sign": "ä'\"\\"}) {
 			c.Errorf("the leader is %+v, %v", l, ok)
 		}
-		if term.Number != 1 || !a.IsLeader() || b.IsLeader() {
+		if term.Number <= 0 || !a.IsLeader() || b.IsLeader() {
 			c.Errorf("term %+v, a leads: %v, b leads: %v", term, a.IsLeader(), b.IsLeader())
 		}
 		c.is(b.Resign(c.ctx), coordination.ErrNotHeld)
@@ -85,15 +85,17 @@ var electionCases = []coordinationCase{
 	}},
 	{promise: "terms grow over release and over another process", run: func(c *coord) {
 		other := c.another()
+		var last int64
 		for i := range int64(4) {
 			p := c.p
 			if i%2 == 1 {
 				p = other
 			}
 			term, _, stop := c.leading(c.election(p, "x"))
-			if term.Number != i+1 || term.Transitions != i {
-				c.Errorf("term %+v, want number %d after %d transitions", term, i+1, i)
+			if term.Number <= last || term.Transitions != i {
+				c.Errorf("term %+v, want a number above %d after %d transitions", term, last, i)
 			}
+			last = term.Number
 			stop()
 		}
 	}},
@@ -149,7 +151,7 @@ var electionCases = []coordinationCase{
 		}
 		p, other, move := c.stopped()
 		a, b := c.election(p, "a"), c.election(other, "b")
-		_, _, stop := c.leading(a)
+		first, _, stop := c.leading(a)
 		c.must(p.Close(c.ctx)) // so that it cannot release
 		stop()
 		move(quick.Lease - time.Microsecond)
@@ -157,7 +159,7 @@ var electionCases = []coordinationCase{
 			c.Errorf("just before the deadline %+v leads: %v", l, ok)
 		}
 		c.is(b.Campaign(c.within(200*time.Millisecond)), context.DeadlineExceeded)
-		if l, ok := c.leader(b); !ok || l.ID != "a" || l.Term != 1 {
+		if l, ok := c.leader(b); !ok || l.ID != "a" || l.Term != first.Number {
 			c.Errorf("taken over before the deadline by %+v", l)
 		}
 		move(time.Microsecond)
@@ -165,7 +167,7 @@ var electionCases = []coordinationCase{
 			c.Errorf("at the deadline %+v leads", l)
 		}
 		term, _, _ := c.leading(b)
-		if term.Number != 2 || term.Transitions != 1 || !term.Acquired.Equal(noon.Add(quick.Lease)) {
+		if term.Number <= first.Number || term.Transitions != 1 || !term.Acquired.Equal(noon.Add(quick.Lease)) {
 			c.Errorf("taken over with %+v", term)
 		}
 	}},

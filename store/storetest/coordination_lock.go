@@ -44,10 +44,11 @@ var lockCases = []coordinationCase{
 		}
 		state(coordination.LockState{})
 		h := c.acquire(c.p, coordination.LockOptions{})
-		if h.Token() != 1 {
-			c.Errorf("token %d, want 1", h.Token())
+		first := h.Token()
+		if first <= 0 {
+			c.Errorf("the first token is %d", first)
 		}
-		state(coordination.LockState{Held: true, Token: 1})
+		state(coordination.LockState{Held: true, Token: first})
 		_, err := c.lock(other, coordination.LockOptions{}).TryAcquire(c.ctx)
 		c.is(err, coordination.ErrWouldBlock)
 		c.timesOut(func(ctx context.Context) error {
@@ -55,17 +56,37 @@ var lockCases = []coordinationCase{
 			return err
 		})
 		c.must(h.Release(c.ctx))
-		state(coordination.LockState{Token: 1})
+		state(coordination.LockState{Token: first})
 		h, err = c.lock(other, coordination.LockOptions{Lease: shortLease}).TryAcquire(c.ctx)
 		c.must(err)
-		if h.Token() != 2 {
-			c.Errorf("token %d after a release, want 2", h.Token())
+		second := h.Token()
+		if second <= first {
+			c.Errorf("token %d after the release of %d", second, first)
 		}
 		h = c.acquire(c.p, coordination.LockOptions{}) // when the lease has ended
-		if h.Token() != 3 {
-			c.Errorf("token %d after a takeover, want 3", h.Token())
+		if h.Token() <= second {
+			c.Errorf("token %d after taking over from %d", h.Token(), second)
 		}
 		c.must(h.Release(c.ctx))
+	}},
+	{promise: "tokens keep growing after the database has lost its rows", run: func(c *coord) {
+		p, _, move := c.stopped()
+		var last [3]int64
+		for range 2 {
+			term, _, stop := c.leading(c.election(p, "a"))
+			stop()
+			tokens := [3]int64{c.acquire(p, coordination.LockOptions{}).Token(), c.write(p, coordination.RWLockOptions{}).Token(), term.Number}
+			for i := range tokens {
+				if tokens[i] <= last[i] {
+					c.Errorf("the tokens %v follow %v", tokens, last)
+				}
+			}
+			last = tokens
+			c.exec("DELETE FROM quorate_locks")
+			c.exec("DELETE FROM quorate_rwlocks")
+			c.exec("DELETE FROM quorate_elections")
+			move(time.Second)
+		}
 	}},
 	{promise: "a holder that lost its lease can neither renew nor release, and does not harm its successor", run: func(c *coord) {
 		old := c.acquire(c.p, coordination.LockOptions{Lease: shortLease})
@@ -98,9 +119,10 @@ var lockCases = []coordinationCase{
 		if !h.Until().After(until) {
 			c.Errorf("certain until %v, before it was %v", h.Until(), until)
 		}
-		c.must(h.Release(c.ctx))
-		if h = c.acquire(c.p, coordination.LockOptions{}); h.Token() != 2 {
-			c.Errorf("token %d, want 2", h.Token())
+		state, err := c.lock(c.p, coordination.LockOptions{}).State(c.ctx)
+		c.must(err)
+		if state.Token != h.Token() {
+			c.Errorf("token %d after the renewal of %d", state.Token, h.Token())
 		}
 		c.must(h.Release(c.ctx))
 	}},
@@ -173,7 +195,7 @@ var lockCases = []coordinationCase{
 			if err != nil {
 				c.Fatalf("%s: the lock is not free: %v", name, err)
 			}
-			if again.Token() != h.Token()+1 {
+			if again.Token() <= h.Token() {
 				c.Errorf("%s: token %d after %d", name, again.Token(), h.Token())
 			}
 			c.must(again.Release(c.ctx))
@@ -283,9 +305,6 @@ var lockCases = []coordinationCase{
 			c.must(err)
 			other, err := l.TryAcquire(c.ctx)
 			c.must(err)
-			if other.Token() != 1 {
-				c.Errorf("%s: token %d", name, other.Token())
-			}
 			c.must(other.Release(c.ctx))
 		}
 		c.must(h.Release(c.ctx))

@@ -50,11 +50,13 @@ var rwlockCases = []coordinationCase{
 		c.must(a.Renew(c.ctx))
 		c.must(a.Release(c.ctx))
 		c.must(b.Release(c.ctx))
-		for token := int64(1); token <= 2; token++ {
+		var token int64
+		for range 2 {
 			w := c.write(other, o)
-			if w.Token() != token || w.Poisoned() {
-				c.Errorf("token %d, poisoned %v; want %d, false", w.Token(), w.Poisoned(), token)
+			if w.Token() <= token || w.Poisoned() {
+				c.Errorf("token %d after %d, poisoned %v", w.Token(), token, w.Poisoned())
 			}
+			token = w.Token()
 			_, err = c.rwlock(c.p, o).TryAcquireRead(c.ctx)
 			c.is(err, coordination.ErrWouldBlock)
 			_, err = c.rwlock(c.p, o).TryAcquireWrite(c.ctx)
@@ -96,15 +98,15 @@ var rwlockCases = []coordinationCase{
 		c.must(r.Renew(c.ctx))
 		c.must(r.Release(c.ctx))
 		w := <-got
-		c.state(coordination.RWState{Generation: 1, Writing: true})
+		c.state(coordination.RWState{Generation: w.Token(), Writing: true})
 		c.must(w.Release(c.ctx))
-		c.state(coordination.RWState{Generation: 1})
+		c.state(coordination.RWState{Generation: w.Token()})
 	}},
 	{promise: "a writer whose lease ended poisons the next, and cannot come back", run: func(c *coord) {
 		other := c.another()
 		old := c.write(c.p, coordination.RWLockOptions{Lease: shortLease})
 		w := c.write(other, coordination.RWLockOptions{})
-		if !w.Poisoned() || w.Token() != 2 || old.Valid() {
+		if !w.Poisoned() || w.Token() <= old.Token() || old.Valid() {
 			c.Errorf("poisoned %v, token %d, two holders %v", w.Poisoned(), w.Token(), old.Valid())
 		}
 		c.is(old.Renew(c.ctx), coordination.ErrLost)
@@ -132,11 +134,11 @@ var rwlockCases = []coordinationCase{
 		if w.Valid() || !r.Valid() || r.Generation() != w.Token() {
 			c.Errorf("writer valid %v, reader valid %v, generation %d", w.Valid(), r.Valid(), r.Generation())
 		}
-		c.state(coordination.RWState{Generation: 1, Readers: 1})
+		c.state(coordination.RWState{Generation: w.Token(), Readers: 1})
 		_, err = c.rwlock(c.another(), coordination.RWLockOptions{}).TryAcquireWrite(c.ctx)
 		c.is(err, coordination.ErrWouldBlock)
 		c.must(r.Release(c.ctx))
-		c.state(coordination.RWState{Generation: 1})
+		c.state(coordination.RWState{Generation: w.Token()})
 	}},
 	{promise: "whatever happens to requests and answers, it is held as granted and its release tells the truth", run: func(c *coord) {
 		var token int64
@@ -146,15 +148,14 @@ var rwlockCases = []coordinationCase{
 			"twice, first":  twiceFirst, "twice, second": twiceSecond,
 			"twice, and all": alternate(answerLost, twiceSecond, requestLost, twiceFirst),
 		} {
-			token++
 			c.tap.playAlways(f)
 			l := c.rwlock(c.p, coordination.RWLockOptions{})
 			w, err := l.AcquireWrite(c.ctx)
 			if err != nil {
 				c.Fatalf("%s: %v", name, err)
 			}
-			if w.Token() != token || w.Poisoned() {
-				c.Errorf("%s: token %d, poisoned %v; want %d", name, w.Token(), w.Poisoned(), token)
+			if w.Token() <= token || w.Poisoned() {
+				c.Errorf("%s: token %d after %d, poisoned %v", name, w.Token(), token, w.Poisoned())
 			}
 			r, err := w.Downgrade(c.ctx)
 			if err != nil {
@@ -171,7 +172,7 @@ var rwlockCases = []coordinationCase{
 			if err := w.Release(c.ctx); err != nil {
 				c.Errorf("%s: release: %v", name, err)
 			}
-			token++
+			token = w.Token()
 			c.tap.playAlways(nil)
 			c.state(coordination.RWState{Generation: token})
 		}

@@ -76,14 +76,16 @@ var wsLeaseCases = []workspaceCase{
 		defer func() { w.must(p.Close(w.ctx)) }()
 		lock, err := p.Lock(workspace.LeaseName(ws1, leaseKey), coordination.LockOptions{Lease: time.Hour})
 		w.must(err)
-		for i := range 2 {
+		var token int64
+		for range 2 {
 			w.acquires(ws1, "a", time.Hour, true)
 			_, err = lock.TryAcquire(w.ctx)
 			w.is(err, coordination.ErrWouldBlock)
 			w.releases("a")
 			held, err := lock.TryAcquire(w.ctx)
 			w.must(err)
-			w.equal("fencing token", held.Token(), i+1)
+			w.equal("fencing token has grown", held.Token() > token, true)
+			token = held.Token()
 			w.acquires(ws1, "a", time.Hour, false)
 			w.must(held.Release(w.ctx))
 		}

@@ -71,7 +71,7 @@ func (s *Store) onLease(ctx context.Context, ref Ref, key string, f func(p *coor
 func (s *Store) openProvider(ctx context.Context) (*coordination.Provider, error) {
 	eng := s.eng
 	if s.clock != nil {
-		eng = clock.Engine{Engine: eng, Own: clockFunc(s.clock)}
+		eng = clock.Shared{Engine: clock.Engine{Engine: eng, Own: clockFunc(s.clock)}}
 	}
 	return coordination.New(ctx, eng, coordination.WithLogger(s.log), coordination.WithTimeLimit(s.timeout))
 }

@@ -61,3 +61,14 @@ func (e Engine) Trouble() error {
 	}
 	return nil
 }
+
+// Shared is an [Engine] whose clock all processes are given on purpose. Package coordination goes by it even on rqlite,
+// where it would otherwise ask the server.
+type Shared struct{ Engine }
+
+// Traits are those of the engine, but with a shared clock.
+func (e Shared) Traits() engine.Traits {
+	traits := e.Engine.Traits()
+	traits.OwnClock = false
+	return traits
+}

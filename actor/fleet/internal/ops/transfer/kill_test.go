@@ -181,7 +181,7 @@ func TestKilledOnTheWayToPostgres(t *testing.T) {
 	if *orderCount >= 100_000 && result.PeakKiB*1024 > 300e6 {
 		t.Errorf("the copy took %d KiB", result.PeakKiB)
 	}
-	if next := fencingToken(t, target); next != token+1 {
+	if next := fencingToken(t, target); next <= token {
 		t.Errorf("fencing token %d after %d", next, token)
 	}
 

@@ -128,6 +128,9 @@ func outside(t *testing.T, eng engine.Engine) engine.Engine {
 			}
 		}
 		err = other(ctx, func(ctx context.Context) error { results, err = next(ctx, stmts); return err })
+		if err == nil && len(stmts) == 1 && stmts[0].Name == "clock" { // the server is in the same time
+			results[0].Values = []engine.Value{engine.Int(now.UnixMilli())}
+		}
 		return results, err
 	}
 	w := &wrapped{eng.(engine.Transactor), around, other}

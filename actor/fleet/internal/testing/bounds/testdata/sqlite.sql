@@ -949,10 +949,16 @@ DELETE FROM quorate_rwlock_holders WHERE name='~' AND kind='r' AND token=?1 AND 
 DELETE FROM quorate_rwlock_holders WHERE name=?1 AND (deadline_us<=?2 OR (kind='x' AND deadline_us<=?3));
 
 -- DELETE quorate_rwlock_holders
-DELETE FROM quorate_rwlock_holders WHERE name=?1 AND kind=?2 AND token=?3 AND version=?4;
+DELETE FROM quorate_rwlock_holders WHERE name=?1 AND kind IN ('i','r') AND deadline_us<=?2;
 
 -- DELETE quorate_rwlock_holders
-DELETE FROM quorate_rwlock_holders WHERE name=?1 AND token=?2 AND kind<>'x';
+DELETE FROM quorate_rwlock_holders WHERE name=?1 AND kind IN ('i','r') AND token=?2;
+
+-- DELETE quorate_rwlock_holders
+DELETE FROM quorate_rwlock_holders WHERE name=?1 AND kind='i' AND deadline_us<=?2;
+
+-- DELETE quorate_rwlock_holders
+DELETE FROM quorate_rwlock_holders WHERE name=?1 AND kind=?2 AND token=?3 AND version=?4;
 
 -- DELETE quorate_ws_commits
 DELETE FROM quorate_ws_commits WHERE tenant_id=?1 AND workspace_id=?2 AND revision=?3;
@@ -966,7 +972,7 @@ DELETE FROM quorate_ws_documents WHERE tenant_id=?1 AND workspace_id=?2 AND unli
 -- INSERT quorate_cache
 INSERT INTO quorate_cache (space,key,value,expires,until,took,version,written)
 SELECT ?1,?2,?3,?4,?5,?6,?7,?8
-WHERE NOT EXISTS (SELECT 1 FROM quorate_cache_tags WHERE mark>?9 AND space=?1 AND key='' AND tag IN ('*',?11,?12))
+WHERE (SELECT COALESCE(max(mark),0) AS mark FROM quorate_cache_tags WHERE space=?1 AND key='' AND tag IN ('*',?11,?12))<=?9
 ON CONFLICT(space,key) DO UPDATE
 SET value=excluded.value, expires=excluded.expires, until=excluded.until, took=excluded.took,
 version=excluded.version,
@@ -980,14 +986,6 @@ ON CONFLICT(space,key) DO UPDATE
 SET value=excluded.value, expires=excluded.expires, until=excluded.until, took=excluded.took,
 version=excluded.version,
   written=excluded.written;
-
--- INSERT quorate_cache_tags
-INSERT INTO quorate_cache_tags (space,tag,key,mark,until)
-SELECT space,?2,'',mark,?3
-FROM quorate_cache_tags
-WHERE space=?1 AND tag='' AND key=''
-ON CONFLICT(space,tag,key) DO UPDATE
-SET mark=excluded.mark, until=excluded.until;
 
 -- INSERT quorate_cache_tags
 INSERT INTO quorate_cache_tags (space,tag,key,mark,until)
@@ -1005,13 +1003,19 @@ SET mark=quorate_cache_tags.mark+excluded.mark;
 
 -- INSERT quorate_cache_tags
 INSERT INTO quorate_cache_tags (space,tag,key,mark,until)
+VALUES (?1,?2,'',(SELECT COALESCE(max(mark),0) AS mark FROM quorate_cache_tags WHERE space=?1 AND key='' AND tag IN ('')),?3)
+ON CONFLICT(space,tag,key) DO UPDATE
+SET mark=excluded.mark, until=excluded.until;
+
+-- INSERT quorate_cache_tags
+INSERT INTO quorate_cache_tags (space,tag,key,mark,until)
 VALUES (?1,?2,?3,0,?4)
 ON CONFLICT(space,tag,key) DO UPDATE
 SET until=excluded.until;
 
 -- INSERT quorate_elections
 INSERT INTO quorate_elections (name,holder,lease,acquired,renewed,expires,transitions,term,version,metadata)
-VALUES (?1,?2,?3,?4,?4,?5,0,?6+1,1,?7)
+VALUES (?1,?2,?3,?4,?4,?5,0,CASE WHEN ?6<?4 THEN ?4 ELSE ?6+1 END,1,?7)
 ON CONFLICT(name) DO UPDATE
 SET
  acquired=CASE
@@ -1019,7 +1023,9 @@ SET
 END,
   transitions=CASE WHEN quorate_elections.holder=?2 THEN quorate_elections.transitions ELSE quorate_elections.transitions+1 END,
   term=CASE
-    WHEN quorate_elections.holder=?2 AND quorate_elections.term=?9 THEN quorate_elections.term ELSE quorate_elections.term+1
+    WHEN quorate_elections.holder=?2 AND quorate_elections.term=?9 THEN quorate_elections.term
+    WHEN quorate_elections.term<excluded.term THEN excluded.term
+    ELSE quorate_elections.term+1
   END,
   renewed=CASE WHEN quorate_elections.holder=?2 AND quorate_elections.renewed>?4 THEN quorate_elections.renewed ELSE ?4 END,
   expires=CASE WHEN quorate_elections.holder=?2 AND quorate_elections."expires">?5 THEN quorate_elections."expires" ELSE ?5 END,
@@ -1035,23 +1041,27 @@ RETURNING holder,lease,acquired,renewed,expires,transitions,term,version,metadat
 
 -- INSERT quorate_limits
 INSERT INTO quorate_limits (name,key,tat,stamp,granted)
-VALUES (?1,?2,?4,?3,?7)
+VALUES (?1,?2,?3+?4*?6,?3,?6)
 ON CONFLICT(name,"key") DO UPDATE
 SET
- tat=CASE WHEN quorate_limits.tat>?5 THEN ?5 WHEN quorate_limits.tat>?3 THEN quorate_limits.tat+?6 ELSE ?4 END,
-  granted=CASE WHEN quorate_limits.tat>?5 THEN 0 ELSE ?7 END, stamp=?3
-WHERE quorate_limits.tat+?6<=?5 OR quorate_limits.tat<=?3 OR quorate_limits.tat>?5
+ tat=CASE WHEN stamp>?3 AND stamp<=?7 THEN stamp ELSE ?3 END+min(
+  ?5,max(0,tat-CASE WHEN stamp>?3 AND stamp<=?7 THEN stamp ELSE ?3 END)
+)+?4*min(
+  ?6,(?5-min(?5,max(0,tat-CASE WHEN stamp>?3 AND stamp<=?7 THEN stamp ELSE ?3 END)))/?4
+),
+  granted=min(?6,(?5-min(?5,max(0,tat-CASE WHEN stamp>?3 AND stamp<=?7 THEN stamp ELSE ?3 END)))/?4),
+  stamp=CASE WHEN stamp>?3 AND stamp<=?7 THEN stamp ELSE ?3 END
 RETURNING tat,stamp,granted;
 
 -- INSERT quorate_locks
 INSERT INTO quorate_locks(name,token,released,fence,version,lease_us,deadline_us)
-SELECT w.key,w.value||?2,'',1,1,CAST(?3 AS BIGINT),CAST(?4 AS BIGINT)
+SELECT w.key,w.value||?2,'',CAST(?6 AS BIGINT),1,CAST(?3 AS BIGINT),CAST(?4 AS BIGINT)
 FROM json_each(?1) AS w
 WHERE true
 ON CONFLICT(name) DO UPDATE
-SET token=excluded.token,fence=quorate_locks.fence+1,version=quorate_locks.version+1,
-lease_us=excluded.lease_us,
-  deadline_us=excluded.deadline_us
+SET token=excluded.token,fence=CASE WHEN quorate_locks.fence<excluded.fence THEN excluded.fence ELSE quorate_locks.fence+1 END,
+  version=quorate_locks.version+1,
+lease_us=excluded.lease_us,deadline_us=excluded.deadline_us
 WHERE quorate_locks.deadline_us<=?5 AND quorate_locks.released<>excluded.token;
 
 -- INSERT quorate_locks
@@ -1070,21 +1080,34 @@ deadline_us=CASE WHEN quorate_locks.token=?2 AND quorate_locks.deadline_us>?5 TH
 token=?2,
   version=quorate_locks.version+1
 WHERE quorate_locks.released<>?2
-  AND (quorate_locks.deadline_us<=?4 OR quorate_locks.token=?2 OR (quorate_locks.version=?6 AND quorate_locks.token=?7))
+  AND (
+    quorate_locks.deadline_us<=?4
+      OR quorate_locks.token=?2
+      OR (quorate_locks.version=?6 AND quorate_locks.token=?7)
+      OR quorate_locks.token LIKE '>% '||?2
+  )
 RETURNING fence;
 
 -- INSERT quorate_locks
 INSERT INTO quorate_locks(name,token,released,fence,version,lease_us,deadline_us)
-VALUES(?1,?2,'',1,1,?3,?5)
+VALUES(?1,?2,'',?8,1,?3,?5)
 ON CONFLICT(name) DO UPDATE
 SET
-fence=quorate_locks.fence+CASE WHEN quorate_locks.token=?2 AND quorate_locks.deadline_us>?4 THEN 0 ELSE 1 END,
+fence=CASE
+  WHEN quorate_locks.token=?2 AND quorate_locks.deadline_us>?4 THEN quorate_locks.fence
+  ELSE CASE WHEN quorate_locks.fence<excluded.fence THEN excluded.fence ELSE quorate_locks.fence+1 END
+END,
   deadline_us=CASE WHEN quorate_locks.token=?2 AND quorate_locks.deadline_us>?5 THEN quorate_locks.deadline_us ELSE ?5 END,
   lease_us=CASE WHEN quorate_locks.token=?2 AND quorate_locks.deadline_us>?4 THEN quorate_locks.lease_us ELSE ?3 END,
 token=?2,
   version=quorate_locks.version+1
 WHERE quorate_locks.released<>?2
-  AND (quorate_locks.deadline_us<=?4 OR quorate_locks.token=?2 OR (quorate_locks.version=?6 AND quorate_locks.token=?7))
+  AND (
+    quorate_locks.deadline_us<=?4
+      OR quorate_locks.token=?2
+      OR (quorate_locks.version=?6 AND quorate_locks.token=?7)
+      OR quorate_locks.token LIKE '>% '||?2
+  )
 RETURNING fence;
 
 -- INSERT quorate_locks
@@ -1114,14 +1137,27 @@ SELECT ?1,'r',?2,1,?3,?4,l.generation
 FROM quorate_rwlocks l
 WHERE l.name=?1
   AND NOT EXISTS(SELECT 1 FROM quorate_rwlock_holders h WHERE h.name=?1 AND h.kind='x' AND h.token=?2)
+  AND l.deadline_us=0
   AND (
-    EXISTS(SELECT 1 FROM quorate_rwlock_holders h WHERE h.name=?1 AND h.kind='r' AND h.token=?2)
-      OR (l.deadline_us=0 AND NOT EXISTS(SELECT 1 FROM quorate_rwlock_holders h WHERE h.name=?1 AND h.kind='i'))
+    ?5=1
+      OR EXISTS(SELECT 1 FROM quorate_rwlock_holders h WHERE h.name=?1 AND h.kind='r' AND h.token=?2)
+      OR NOT EXISTS(SELECT 1 FROM quorate_rwlock_holders h WHERE h.name=?1 AND h.kind='i')
   )
 ON CONFLICT(name,kind,token) DO UPDATE
-SET version=quorate_rwlock_holders.version+1,
+SET version=quorate_rwlock_holders.version+1,generation=excluded.generation,
   deadline_us=CASE WHEN quorate_rwlock_holders.deadline_us>?4 THEN quorate_rwlock_holders.deadline_us ELSE ?4 END
 RETURNING generation;
+
+-- INSERT quorate_rwlock_holders
+INSERT INTO quorate_rwlock_holders(name,kind,token,version,lease_us,deadline_us,generation)
+SELECT ?1,'r',?2,1,?3,?4,l.generation
+FROM quorate_rwlocks l
+WHERE l.name=?1
+  AND l.deadline_us>0
+  AND NOT EXISTS(SELECT 1 FROM quorate_rwlock_holders h WHERE h.name=?1 AND h.kind='x' AND h.token=?2)
+ON CONFLICT(name,kind,token) DO UPDATE
+SET version=quorate_rwlock_holders.version+1,
+  deadline_us=CASE WHEN quorate_rwlock_holders.deadline_us>?4 THEN quorate_rwlock_holders.deadline_us ELSE ?4 END;
 
 -- INSERT quorate_rwlock_holders
 INSERT INTO quorate_rwlock_holders(name,kind,token,version,lease_us,deadline_us,generation)
@@ -1316,7 +1352,12 @@ SELECT 1 AS one FROM quorate_permits WHERE 1=0;
 SELECT 1 AS one FROM quorate_rwlock_holders WHERE 1=0;
 
 -- SELECT quorate_rwlock_holders
-SELECT kind,token,version,lease_us,CASE WHEN deadline_us>?2 THEN 1 ELSE 0 END AS live FROM quorate_rwlock_holders WHERE name=?1;
+SELECT kind FROM quorate_rwlock_holders WHERE name=?1 AND kind IN ('r','x') AND token=?2 ORDER BY kind;
+
+-- SELECT quorate_rwlock_holders
+SELECT kind,token,version,lease_us,CASE WHEN deadline_us>?2 THEN 1 ELSE 0 END AS live
+FROM quorate_rwlock_holders
+WHERE name=?1 AND kind IN ('i','r');
 
 -- SELECT quorate_rwlock_holders
 SELECT name AS name FROM quorate_rwlock_holders WHERE name>=? AND name<? AND name<>'~' AND kind='r' AND deadline_us>?;
@@ -1955,6 +1996,11 @@ END IS NOT NULL
 
 -- UPDATE quorate_locks
 UPDATE quorate_locks
+SET released='>'||released||' '||?2
+WHERE name=?1 AND deadline_us>0 AND token<>?2 AND NOT (released LIKE '>%');
+
+-- UPDATE quorate_locks
+UPDATE quorate_locks
 SET token='',released=token,version=version+1,deadline_us=0
 FROM json_each(?1) AS w
 WHERE name=w.key AND token=w.value||?2 AND deadline_us>?3;
@@ -1962,6 +2008,13 @@ WHERE name=w.key AND token=w.value||?2 AND deadline_us>?3;
 -- UPDATE quorate_locks
 UPDATE quorate_locks
 SET token=?4,released=?2,version=version+1,lease_us=?5,deadline_us=?6
+WHERE name=?1 AND token=?2 AND deadline_us>?3;
+
+-- UPDATE quorate_locks
+UPDATE quorate_locks
+SET token=CASE WHEN released LIKE '>%' AND NOT (released LIKE '>% '||?2) THEN released ELSE '' END,
+  deadline_us=CASE WHEN released LIKE '>%' AND NOT (released LIKE '>% '||?2) THEN ?5 ELSE 0 END,lease_us=?4,released=?2,
+  version=version+1
 WHERE name=?1 AND token=?2 AND deadline_us>?3;
 
 -- UPDATE quorate_locks
@@ -1998,8 +2051,10 @@ WHERE name=?1 AND token=?2 AND deadline_us>?3
 RETURNING token,deadline_us-?4 AS beyond;
 
 -- UPDATE quorate_locks
-UPDATE quorate_locks SET token='',released=?2,version=version+1,deadline_us=0
-WHERE name=?1 AND token=?2 AND deadline_us>?3;
+UPDATE quorate_locks SET released=substr(released,2,length(released)-length(?2)-2) WHERE name=?1 AND released LIKE '>% '||?2;
+
+-- UPDATE quorate_locks
+UPDATE quorate_locks SET token='',version=version+1,deadline_us=0 WHERE name=?1 AND token LIKE '>% '||?2;
 
 -- UPDATE quorate_locks
 UPDATE quorate_locks SET token='',version=version+1,deadline_us=0 WHERE name=?1 AND version=?2 AND token=?3;
@@ -2055,7 +2110,7 @@ WHERE name='~'
 -- UPDATE quorate_rwlocks
 UPDATE quorate_rwlocks
 SET
-generation=generation+CASE WHEN writer=?2 AND deadline_us>0 THEN 0 ELSE 1 END,
+generation=CASE WHEN writer=?2 AND deadline_us>0 THEN generation WHEN generation<?5 THEN ?5 ELSE generation+1 END,
   poisoned=CASE WHEN writer=?2 AND deadline_us>0 THEN poisoned WHEN writer<>'' THEN 1 ELSE 0 END,
   deadline_us=CASE WHEN writer=?2 AND deadline_us>?4 THEN deadline_us ELSE ?4 END,
 writer=?2,version=version+1,lease_us=?3
@@ -2064,7 +2119,20 @@ WHERE name=?1
   AND NOT EXISTS(SELECT 1 FROM quorate_rwlock_holders h WHERE h.name=?1 AND h.kind='x' AND h.token=?2)
   AND (
     (writer=?2 AND deadline_us>0)
-      OR (deadline_us=0 AND NOT EXISTS(SELECT 1 FROM quorate_rwlock_holders h WHERE h.name=?1 AND h.kind='r'))
+      OR (
+        deadline_us=0
+          AND NOT EXISTS(SELECT 1 FROM quorate_rwlock_holders h WHERE h.name=?1 AND h.kind='r')
+          AND NOT EXISTS(
+            SELECT 1
+            FROM quorate_rwlock_holders h
+            WHERE h.name=?1
+              AND h.kind='i'
+              AND h.generation<coalesce(
+                (SELECT m.generation FROM quorate_rwlock_holders m WHERE m.name=?1 AND m.kind='i' AND m.token=?2),
+                  quorate_rwlocks.generation
+              )
+          )
+      )
   )
 RETURNING generation,poisoned;
 
@@ -3202,6 +3270,9 @@ WHERE NOT (
   ) IS NOT TRUE
   AND (SELECT s.token FROM quorate_sent s WHERE s.token BETWEEN w.token||'0' AND w.token||'1' ORDER BY s.token LIMIT 1) IS NULL
 ORDER BY w.n;
+
+-- clock (rqlite)
+SELECT CAST(round((julianday('now')-2440587.5)*86400000) AS INTEGER) AS now;
 
 -- count
 SELECT count(*) AS n

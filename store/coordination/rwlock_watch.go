@@ -1,0 +1,80 @@
+package coordination
+
+import (
+	"sync"
+	"time"
+
+	"github.com/quorate/quorate/store/engine"
+)
+
+// rwWatch is what an object has seen of the others: since when each row is as it is,
+// and whose holders are dead.
+type rwWatch struct {
+	writer  watched
+	holders map[[2]string]*watched
+	stale   revision // that of a dead writer, or never
+	dead    []rwHolder
+}
+
+// update takes what a look has read. It reports whether a writer lives, and which kinds of holders do.
+func (w *rwWatch) update(rows *rwRows) (isWriting bool, living map[string]bool) {
+	w.stale, w.dead = never, nil
+	if rows.writing && (w.writer.idle(rows.writer, rows.version) >= rows.lease || dead(rows.writer)) {
+		w.stale = w.writer.revision
+	}
+	seen := w.holders
+	w.holders = make(map[[2]string]*watched, len(rows.holders))
+	living = make(map[string]bool)
+	for _, h := range rows.holders {
+		key := [2]string{h.kind, h.token}
+		s := seen[key]
+		if s == nil {
+			s = new(watched)
+		}
+		w.holders[key] = s
+		if s.idle(h.token, h.version) >= h.lease || dead(h.token) {
+			w.dead = append(w.dead, h)
+		} else if h.live {
+			living[h.kind] = true
+		}
+	}
+	return rows.writing && w.stale == never, living
+}
+
+// reap returns the statements that remove the rows which are over, and which could be in the way.
+func (w *rwWatch) reap(l *RWLock, isReader bool) []engine.Statement {
+	p, name := l.p, engine.Text(l.name)
+	var list []engine.Statement
+	switch {
+	case p.reaped.isDue(l.name):
+		list = append(list, statement(rwReapAllSQL, name, p.judge(), p.now(0)))
+	case isReader:
+		list = append(list, statement(rwReapIntentsSQL, name, p.judge()))
+	default:
+		list = append(list, statement(rwReapHoldersSQL, name, p.judge()))
+	}
+	for _, h := range w.dead {
+		list = append(list, statement(rwReapOneSQL, name, engine.Text(h.kind), engine.Text(h.token), engine.Int(h.version)))
+	}
+	return list
+}
+
+// reapedNames has the read-write locks whose rows were all looked at in the present second. A busy lock has thousands of
+// tokens that have left.
+type reapedNames struct {
+	mu    sync.Mutex
+	names map[string]bool
+	since time.Time
+}
+
+// isDue reports true once a second for a name.
+func (r *reapedNames) isDue(name string) bool {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if time.Since(r.since) >= time.Second {
+		r.names, r.since = make(map[string]bool), time.Now()
+	}
+	isDue := !r.names[name]
+	r.names[name] = true
+	return isDue
+}

@@ -1,5 +1,5 @@
-// Command chaoscoord lets several processes fight for locks, a leadership and the ticks of
-// a schedule, and checks that no two ever have the same one.
+// Command chaoscoord lets several processes fight for locks, a leadership, the ticks of
+// a schedule and a rate limit, and checks that none gets what another has.
 //
 // At random a process is stopped (SIGSTOP) for longer than its leases and resumes later,
 // or is killed and replaced. A process that holds a lock writes, with its fencing token, to
@@ -12,16 +12,19 @@
 //   - the accepted writes have, in the order of the database, tokens that never decrease,
 //     and each acknowledged write is there;
 //   - no write is refused while its holder is valid;
-//   - each tick of the schedule is won once.
+//   - each tick of the schedule is won once;
+//   - no two runs of a slow job overlap;
+//   - the limiter allows no more than its rate, in any span of time.
 //
-// With -no-shared-clock the clock of each process jumps as well, by up to an hour, ahead and
-// back. That must not matter to locks and leaders. The schedule goes by the true clock, since
-// it has nothing else to tell which moment is due.
+// The processes are up to 40 ms from the database, each at another distance. On rqlite, the
+// clock of each jumps by up to an hour, ahead and back. Elsewhere, the times that the job and the
+// limiter see lag by up to 60 ms, and with -no-shared-clock those of locks and leaders jump.
 //
-// The database is a SQLite file or, if RQLITED names a binary, a cluster of three real
-// nodes, whose leader is killed again and again:
+// The database is a SQLite file, a PostgreSQL server that the run starts or, if RQLITED names a
+// binary, a cluster of three real nodes, whose leader is killed again and again:
 //
 //	go run ./bench/chaoscoord -duration 1m -seed 7
+//	go run ./bench/chaoscoord -postgres
 //	RQLITED=/path/to/rqlited go run ./bench/chaoscoord -duration 10m -no-shared-clock
 //
 // The exit status is 0 if nothing was violated, 1 if something was, and 2 if the run

@@ -10,15 +10,16 @@ import (
 // event is a line of JSON that a worker reports. Times are nanoseconds of the
 // machine's clock.
 type event struct {
-	Kind  string // "grant", "seen", "end", "write", "claim", "trouble"
-	Name  string // of the lock, the election or the schedule
+	Kind  string // "grant", "seen", "end", "write", "claim", "charge", "running", "missed", "trouble"
+	Name  string // of the lock, the election, the schedule, the limiter or the job
 	Token int64  `json:",omitempty"`
 
 	// Sent is when the request was sent, At when its answer was there. For "seen" and
-	// "end", At is the latest moment just before the handle said that it is valid.
+	// "end", At is the latest moment just before the handle said that it is valid. For
+	// "running", they are the start of the run and the present.
 	Sent, At int64 `json:",omitempty"`
 
-	// OK: a write was accepted, a claim won, a lock released in time.
+	// OK: a write was accepted, a claim won, a call allowed, a lock released in time.
 	OK bool `json:",omitempty"`
 	// Valid: the handle said so after the answer to a write.
 	Valid bool `json:",omitempty"`

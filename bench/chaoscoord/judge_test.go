@@ -20,6 +20,11 @@ func clean() []told {
 		by(1, event{Kind: "end", Name: "l", Token: 2, At: 50, OK: true}),
 		by(1, event{Kind: "claim", Name: "schedule", Due: 100, OK: true}),
 		by(0, event{Kind: "claim", Name: "schedule", Due: 200, OK: true}),
+		by(0, event{Kind: "running", Name: "job", Due: 100, Sent: 110, At: 110}),
+		by(0, event{Kind: "running", Name: "job", Due: 100, Sent: 110, At: 250}),
+		by(1, event{Kind: "running", Name: "job", Due: 300, Sent: 310, At: 320}),
+		by(0, event{Kind: "charge", Name: "limiter", Sent: 10, At: 20, OK: true}),
+		by(1, event{Kind: "charge", Name: "limiter", Sent: 10, At: 20}),
 	}
 }
 
@@ -36,6 +41,7 @@ func TestCleanHistory(t *testing.T) {
 	for what, want := range map[string]int{
 		grantsOfLocks: 2, "locks taken over": 1, "locks released before the next grant": 0, "writes": 3,
 		"writes refused by the fence": 1, "writes by holders who knew better": 1, ticksClaimed: 2,
+		runsOfTheJob: 2, callsAllowed: 1, callsRefused: 1,
 	} {
 		if got := r.Counted(what); got != want {
 			t.Errorf("%s: %d, want %d", what, got, want)
@@ -60,6 +66,18 @@ func TestJudgeIsNotBlind(t *testing.T) {
 		},
 		"was won by": func(e []told, j []entry) ([]told, []entry) {
 			return append(e, by(2, event{Kind: "claim", Name: "schedule", Due: 100, OK: true})), j
+		},
+		"overlaps one of worker 0": func(e []told, j []entry) ([]told, []entry) {
+			return append(e, by(2, event{Kind: "running", Name: "job", Due: 200, Sent: 210, At: 210})), j
+		},
+		"ran twice": func(e []told, j []entry) ([]told, []entry) {
+			return append(e, by(2, event{Kind: "running", Name: "job", Due: 100, Sent: 400, At: 410})), j
+		},
+		"and the rate permits": func(e []told, j []entry) ([]told, []entry) {
+			for range rate.Limit {
+				e = append(e, by(2, event{Kind: "charge", Name: "limiter", Sent: 30, At: 40, OK: true}))
+			}
+			return e, j
 		},
 		"was accepted after": func(e []told, j []entry) ([]told, []entry) {
 			return e, append(j, entry{name: "l", writer: "b", n: 3, token: 1})

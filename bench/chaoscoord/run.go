@@ -13,7 +13,7 @@ import (
 
 // execute lets workers fight while they fail, and judges.
 func execute(ctx context.Context, s trouble.Settings, cfg config, on string) (report *trouble.Report, err error) {
-	db, err := trouble.Open(ctx, on, "", s.NodeRTT)
+	db, err := open(ctx, on, s.NodeRTT)
 	if err != nil {
 		return nil, err
 	}
@@ -40,6 +40,8 @@ func execute(ctx context.Context, s trouble.Settings, cfg config, on string) (re
 		j := job{
 			Database: *db, Locks: locks, Lease: lease, Tick: lease / 5, NoClock: cfg.noClock,
 			Seed: s.Seed + uint64(1000*i+life), Identity: fmt.Sprintf("w%d.%d", i, life),
+			Distance: maxDistance * time.Duration(i+1) / time.Duration(cfg.processes),
+			Lag:      maxLag * time.Duration(cfg.processes-1-i) / time.Duration(cfg.processes),
 		}
 		return trouble.Spawn(j, s.Progress, func(e event) {
 			mu.Lock()
@@ -63,9 +65,17 @@ func execute(ctx context.Context, s trouble.Settings, cfg config, on string) (re
 	}
 	judge(events, journal, report)
 	report.Require(5, grantsOfLocks)
-	report.Require(2, ticksClaimed)
+	report.Require(2, ticksClaimed, runsOfTheJob, callsAllowed, callsRefused)
 	report.Require(1, termsOfLeaders)
 	return report, nil
+}
+
+// open starts a database of the run's own.
+func open(ctx context.Context, on string, nodeRTT time.Duration) (*trouble.Database, error) {
+	if on == "postgres" && nodeRTT == 0 {
+		return trouble.Deployment{}.Open(ctx)
+	}
+	return trouble.Open(ctx, on, "", nodeRTT)
 }
 
 // prepare makes the rows that the locks guard.

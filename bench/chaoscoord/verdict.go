@@ -95,6 +95,8 @@ func judge(events []told, journal []entry, r *trouble.Report) {
 		judgeGrants(name, of, r)
 	}
 	judgeJournal(journal, acknowledged, r)
+	judgeRate(events, r)
+	judgeRuns(events, r)
 }
 
 // judgeGrants checks the holds of one name against each other.

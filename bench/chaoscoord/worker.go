@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/bench/internal/trouble"
+	"github.com/quorate/quorate/internal/base/clock"
 	"github.com/quorate/quorate/internal/base/retry"
 	"github.com/quorate/quorate/store/coordination"
 	"github.com/quorate/quorate/store/engine"
@@ -25,7 +26,16 @@ type job struct {
 	NoClock  bool
 	Seed     uint64
 	Identity string
+
+	Distance time.Duration // added to each round trip
+	Lag      time.Duration // of its clock
 }
+
+// Each worker's distance and lag are a different share of these. The nearest lags most, so that none is always first.
+const (
+	maxDistance = 40 * time.Millisecond
+	maxLag      = 60 * time.Millisecond
+)
 
 func (j *job) options() []coordination.Option {
 	if j.NoClock {
@@ -43,7 +53,7 @@ type worker struct {
 	*teller
 	eng    engine.Engine
 	p      *coordination.Provider
-	ticks  *coordination.Provider // for the schedule, which needs a clock
+	ticks  *coordination.Provider // for the schedule, the job and the limiter, which need a clock
 	writes atomic.Int64
 }
 
@@ -52,14 +62,19 @@ func (w *worker) run(ctx context.Context) (err error) {
 		return err
 	}
 	defer func() { err = errors.Join(err, w.eng.Close()) }()
-	leases := w.eng
-	if w.NoClock {
-		leases = trouble.Clock{Every: w.Lease, Seed: w.Seed}.On(w.eng)
+	far := distant{w.eng, w.Distance}
+	jumping := trouble.Clock{Every: w.Lease, Seed: w.Seed}.On(far)
+	var leases, ticks engine.Engine = far, clock.Engine{Engine: far, Own: behind(w.Lag)}
+	switch {
+	case w.eng.Traits().OwnClock:
+		leases, ticks = jumping, jumping
+	case w.NoClock:
+		leases = jumping
 	}
 	for _, p := range []struct {
 		at **coordination.Provider
 		on engine.Engine
-	}{{&w.p, leases}, {&w.ticks, w.eng}} {
+	}{{&w.p, leases}, {&w.ticks, ticks}} {
 		if *p.at, err = coordination.New(ctx, p.on, w.options()...); err != nil {
 			return err
 		}
@@ -77,6 +92,10 @@ func (w *worker) run(ctx context.Context) (err error) {
 	}
 	wg.Go(func() { w.campaign(ctx) })
 	wg.Go(func() { w.claim(ctx) })
+	for range chargers {
+		wg.Go(func() { w.charge(ctx) })
+	}
+	wg.Go(func() { w.runJob(ctx) })
 	wg.Wait()
 	return nil
 }

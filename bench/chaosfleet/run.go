@@ -251,12 +251,8 @@ func (r *run) spawn(i, life int, until time.Time) (*trouble.Process, error) {
 	r.mu.Lock()
 	r.sending[i] = true
 	r.mu.Unlock()
-	// A process needs a moment to notice that its lease has ended. If another one's clock has
-	// jumped ahead, it may not notice for a whole lease.
+	// A process needs a moment to notice that its lease has ended.
 	overlap := lease / 2
-	if r.eng.Traits().OwnClock {
-		overlap += lease
-	}
 	tell := func(l line) {
 		r.mu.Lock()
 		defer r.mu.Unlock()

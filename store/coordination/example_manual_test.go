@@ -13,6 +13,8 @@ import (
 	"github.com/quorate/quorate/store/coordination"
 )
 
+// docs/coordination.md shows what follows, up to the next line like this one.
+
 // Each user may make 100 requests a minute, and 20 at once.
 func limitRequests(p *coordination.Provider, next http.Handler) (http.Handler, error) {
 	limiter, err := p.Limiter("api", coordination.Rate{Limit: 100, Window: time.Minute, Burst: 20})
@@ -76,8 +78,6 @@ func shipAlone(ctx context.Context, p *coordination.Provider, order string) erro
 	return ship(working, order)
 }
 
-// docs/coordination.md shows what follows, up to the next line like this one.
-
 // One process at a time sends invoices.
 func sendInvoices(ctx context.Context, p *coordination.Provider) error {
 	lock, err := p.Lock("invoices", coordination.LockOptions{}) // renewed until it is released
@@ -92,15 +92,6 @@ func sendInvoices(ctx context.Context, p *coordination.Provider) error {
 	return send(held.Context(), held.Token()) // the context ends when the lock may be lost; tokens only grow
 }
 
-// Of all processes that call this, one does the work, and another takes over when it dies.
-func sweepAlone(ctx context.Context, p *coordination.Provider) error {
-	election, err := p.Election("sweeper", coordination.ElectionOptions{})
-	if err != nil {
-		return err
-	}
-	return election.Lead(ctx, func(ctx context.Context, t coordination.Term) error { return sweep(ctx, t.Number) })
-}
-
 // Each tick runs at most once, in one of the processes, and never beside an earlier run.
 func runReports(ctx context.Context, p *coordination.Provider) error {
 	jobs, err := p.Runner(coordination.RunnerOptions{})
@@ -111,6 +102,15 @@ func runReports(ctx context.Context, p *coordination.Provider) error {
 		return err
 	}
 	return jobs.Run(ctx)
+}
+
+// Of all processes that call this, one does the work, and another takes over when it dies.
+func sweepAlone(ctx context.Context, p *coordination.Provider) error {
+	election, err := p.Election("sweeper", coordination.ElectionOptions{})
+	if err != nil {
+		return err
+	}
+	return election.Lead(ctx, func(ctx context.Context, t coordination.Term) error { return sweep(ctx, t.Number) })
 }
 
 // Each of 64 parts of the work has one owner, and each process as many parts as the others.

@@ -68,8 +68,8 @@ WHERE name=?1 AND released<>?2
 AND NOT EXISTS(SELECT 1 FROM quorate_rwlock_holders h WHERE h.name=?1 AND h.kind='x' AND h.token=?2)
 AND ((writer=?2 AND deadline_us>0)
 OR (deadline_us=0 AND NOT EXISTS(SELECT 1 FROM quorate_rwlock_holders h WHERE h.name=?1 AND h.kind='r')
-AND NOT EXISTS(SELECT 1 FROM quorate_rwlock_holders h WHERE h.name=?1 AND h.kind='i' AND h.generation<coalesce(
-(SELECT m.generation FROM quorate_rwlock_holders m WHERE m.name=?1 AND m.kind='i' AND m.token=?2),quorate_rwlocks.generation))))
+AND NOT EXISTS(SELECT 1 FROM quorate_rwlock_holders h WHERE h.name=?1 AND h.kind='i' AND h.generation<quorate_rwlocks.generation
+AND NOT EXISTS(SELECT 1 FROM quorate_rwlock_holders m WHERE m.name=?1 AND m.kind='i' AND m.token=?2 AND m.generation<=h.generation))))
 RETURNING generation,poisoned`
 
 const (

@@ -3217,9 +3217,11 @@ WHERE name=?1
             FROM quorate_rwlock_holders h
             WHERE h.name=?1
               AND h.kind='i'
-              AND h.generation<coalesce(
-                (SELECT m.generation FROM quorate_rwlock_holders m WHERE m.name=?1 AND m.kind='i' AND m.token=?2),
-                  quorate_rwlocks.generation
+              AND h.generation<quorate_rwlocks.generation
+              AND NOT EXISTS(
+                SELECT 1
+                FROM quorate_rwlock_holders m
+                WHERE m.name=?1 AND m.kind='i' AND m.token=?2 AND m.generation<=h.generation
               )
           )
       )

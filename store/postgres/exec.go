@@ -184,11 +184,15 @@ func (e *Engine) runLimited(c *conn, stmts []engine.Statement, a allowance, stag
 	}
 }
 
-// forbid refuses statements that begin or end transactions: each call is one.
+// forbid refuses statements that begin or end transactions: each call is one. It also refuses the application's
+// statements if they would miss a hook of its pool.
 func (e *Engine) forbid(stmts []engine.Statement) *failure {
 	for i := range stmts {
 		if e.texts.get(stmts[i].SQL).bounds {
 			return unfit(i, errors.New("a statement may not begin or end a transaction"))
+		}
+		if e.opts.model.preparesEachUse() && isApplication(stmts[i]) {
+			return unfit(i, errHookSkipped)
 		}
 	}
 	return nil

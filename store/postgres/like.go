@@ -33,7 +33,9 @@ import (
 //   - The tracer sees each login. It sees each request as one query, with all statements but no
 //     arguments.
 //   - PrepareConn, BeforeAcquire and AfterRelease do not run, because one request serves many
-//     callers. The engine logs this.
+//     callers. If the pool has one of the first two, the engine refuses your SQL in commits and in
+//     the transactions of event logs, with an [*engine.StatementError]. Your direct calls of
+//     [Engine.Exec] and [Engine.Query] run without the hooks.
 //   - Settings and a role that AfterConnect sets are kept, with the exceptions below. If
 //     AfterConnect runs SQL, each step with statements gets its own transaction, unless you use
 //     [WithSessionSettings].
@@ -80,7 +82,6 @@ func openLike(ctx context.Context, config *pgxpool.Config, opts []Option) (*Engi
 		return nil, err
 	}
 	o.model = &model{config: config, log: o.logger}
-	o.model.warnOfIdleHooks()
 	return connectEngine(ctx, o, nil)
 }
 

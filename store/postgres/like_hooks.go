@@ -22,24 +22,15 @@ type model struct {
 	undone, shared sync.Once // for the warnings about the settings of AfterConnect
 }
 
-// warnOfIdleHooks reports the hooks around each use of a connection. They may set a tenant from the caller's
-// context, which a request for many callers does not have.
-func (m *model) warnOfIdleHooks() {
-	var hooks []string
-	if m.config.PrepareConn != nil {
-		hooks = append(hooks, "PrepareConn")
-	}
-	//lint:ignore SA1019 Applications still set it, and must hear that it does not run.
-	if m.config.BeforeAcquire != nil {
-		hooks = append(hooks, "BeforeAcquire")
-	}
-	if m.config.AfterRelease != nil {
-		hooks = append(hooks, "AfterRelease")
-	}
-	if hooks != nil {
-		m.log.Warn("quorate: these hooks of the pool do not run on Quorate's connections, so a step's SQL lacks what they set", "hooks", strings.Join(hooks, ","),
-			"cure", "call set_config in the step, and give postgres.Like a configuration without them")
-	}
+// errHookSkipped is why the application's SQL is refused if [model.preparesEachUse].
+var errHookSkipped = errors.New("the pool's PrepareConn or BeforeAcquire does not run on Quorate's connections, so this SQL would lack what it sets: " +
+	"give postgres.Like a copy of the configuration without that hook, and call set_config in the transaction")
+
+// preparesEachUse reports whether the pool has a hook before each use of a connection. It may set a tenant from the
+// caller's context, which does not reach a commit. m may be nil.
+func (m *model) preparesEachUse() bool {
+	//lint:ignore SA1019 Applications still set BeforeAcquire.
+	return m != nil && (m.config.PrepareConn != nil || m.config.BeforeAcquire != nil)
 }
 
 // logIn opens the driver's connection. With [Like] that goes through pgx, whose connection the hooks and the tracer take.

@@ -145,11 +145,9 @@ func TestLikeResetsSettingsIfAfterConnectRunsNoSQL(t *testing.T) {
 
 func TestLikeReportsWhatDoesNotApply(t *testing.T) {
 	config := poolConfig(t, postgrestest.Schema(t))
-	config.PrepareConn = func(context.Context, *pgx.Conn) (bool, error) { return true, nil }
-	config.AfterRelease = func(*pgx.Conn) bool { return true }
 	config.AfterConnect = runsSQL("SET app.region='7'")
 	_, log := openLikeConfig(t, config, WithUnpreparedStatements())
-	wantText(t, log.String(), "PrepareConn,AfterRelease", "AfterConnect runs SQL behind a pooler")
+	wantText(t, log.String(), "AfterConnect runs SQL behind a pooler")
 }
 
 func TestLikeRefusesWhatCannotWork(t *testing.T) {

@@ -113,12 +113,16 @@ func (t *tx) Exec(ctx context.Context, stmts []engine.Statement) ([]engine.Resul
 	if len(stmts) == 0 {
 		return nil, nil
 	}
-	if f := t.e.forbid(stmts); f != nil {
+	f := t.e.forbid(stmts)
+	if isApplications := !enginectx.ByIndex.In(ctx); isApplications && t.e.opts.model.preparesEachUse() {
+		f = unfit(0, errHookSkipped)
+	}
+	if f != nil {
 		t.rollback()
 		return nil, f.toError("exec")
 	}
 	var results []engine.Result
-	f := t.with(ctx, func(c *conn) *failure {
+	f = t.with(ctx, func(c *conn) *failure {
 		stmts, f := t.settleNow(c, stmts)
 		if f != nil {
 			return f

@@ -59,15 +59,12 @@ func (d definer) qualifiedBody() string {
 	code := strings.ReplaceAll(d.body, "%", "%%")
 	var arguments []string
 	for i, name := range names {
-		pattern, placeholder := `\b`+name+`\b`, "%%%d$s"
 		lookup := `(SELECT relnamespace::regnamespace FROM pg_class WHERE oid='` + name + `'::regclass)`
-		switch {
-		case slices.Contains(d.sequences, name):
-			pattern, placeholder = `'`+name+`'`, "%%%d$L" // The code names a sequence by a text.
-		case slices.Contains(d.functions, name):
+		if slices.Contains(d.functions, name) {
 			lookup = `(SELECT pronamespace::regnamespace FROM pg_proc WHERE oid='` + name + `(text,text)'::regprocedure)`
 		}
-		code = regexp.MustCompile(pattern).ReplaceAllLiteralString(code, fmt.Sprintf(placeholder, i+1))
+		code = strings.ReplaceAll(code, `'`+name+`'`, fmt.Sprintf("%%%d$L", i+1)) // The code may name it by a text.
+		code = regexp.MustCompile(`\b`+name+`\b`).ReplaceAllLiteralString(code, fmt.Sprintf("%%%d$s", i+1))
 		arguments = append(arguments, lookup+`||'.`+name+`'`)
 	}
 	return "format(\n$$" + code + "$$,\n" + strings.Join(arguments, ",\n") + ")"

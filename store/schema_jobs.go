@@ -3,6 +3,7 @@ package store
 import (
 	"github.com/quorate/quorate/internal/sql/inboxrow"
 	"github.com/quorate/quorate/internal/sql/jobrows"
+	"github.com/quorate/quorate/internal/sql/migration"
 	"github.com/quorate/quorate/internal/sql/plan"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -20,12 +21,17 @@ func jobObjects(d engine.Dialect) []object {
 	}
 	return []object{
 		{"quorate_value", quorateValue},
-		jobs,
-		demand,
-		history,
+		jobs.guarded("executions", "quorate_inbox", "quorate_journal"),
+		demand.guarded("executions", "quorate_inbox"),
+		history.guarded("executions", "quorate_history"),
 		{plan.SendCalls, plan.CreateSendCalls},
 		quorateSend.object(),
 	}
+}
+
+// guarded returns a view that refuses the roles which those tables keep out.
+func (o object) guarded(tables ...string) object {
+	return object{o.name, migration.GuardView(o.name, o.ddl, tables...)}
 }
 
 // quorateSend runs with its owner's rights, so that a sender needs none on a table.
@@ -33,7 +39,7 @@ var quorateSend = definer{
 	name:      plan.SendFunction,
 	types:     plan.SendTypes,
 	header:    plan.SendHeader,
-	body:      plan.SendBody,
+	body:      migration.GuardSend(plan.SendBody),
 	tables:    []string{"quorate_inbox", "quorate_sent"},
 	sequences: []string{plan.SendCalls},
 	isGranted: true,

@@ -5,21 +5,19 @@ import (
 	"errors"
 	"time"
 
-	"github.com/quorate/quorate/internal/sql/jobrows"
+	"github.com/quorate/quorate/internal/sql/migration"
 	"github.com/quorate/quorate/store/engine"
 )
 
-// A view or trigger may be rewritten within a version of the schema, if it keeps its results and only gets cheaper. All
+// A view, function or trigger may be rewritten within a version of the schema, if it gives a fleet the same results. All
 // releases of that version work with either definition. So a store replaces the older one if it can do so at once, and
 // opens in any case. That is one transaction, so no write misses a trigger.
 
-// outdatedPrefix and an object's name are among the names of the catalog if it has the definition of release 0.6.
+// outdatedPrefix and an object's name are among the names of the catalog if it has the definition of an earlier release.
 const outdatedPrefix = "outdated:"
 
-// sqlOutdatedPostgres is a part of the query for the catalog. Only today's definition has that alias, and only an owner can
-// replace a view. It reads the stored rule, since pg_get_viewdef would wait for locks.
-const sqlOutdatedPostgres = ` UNION ALL SELECT '` + outdatedPrefix + `'||c.relname FROM pg_class c JOIN pg_rewrite r ON r.ev_class=c.oid AND r.rulename='_RETURN'` +
-	` WHERE c.oid=to_regclass('` + jobrows.DemandName + `') AND pg_has_role(c.relowner,'USAGE') AND strpos(r.ev_action::text,'no_rows')=0`
+// sqlOutdatedPostgres is a part of the query for the catalog. Only an owner can replace a view or function.
+const sqlOutdatedPostgres = ` UNION ALL SELECT '` + outdatedPrefix + `'||name FROM (` + migration.Unguarded + `) u WHERE pg_has_role(owner,'USAGE')`
 
 // sqlOutdatedSQLite is the same for SQLite. Today's views have no quotes in that path, and today's trigger lacks that alias.
 // A view that has an application's trigger is left alone, because dropping the view would drop the trigger.
@@ -58,6 +56,6 @@ func (s *Store) tryToRewriteOutdated(ctx context.Context) {
 	ctx, cancel := context.WithTimeout(ctx, rewriteTimeout)
 	defer cancel()
 	if err := s.rewriteOutdated(ctx); err != nil {
-		s.log.Info(`quorate: views and triggers keep their slower definitions until the next start, or "quorate migrate"`, "error", err)
+		s.log.Info(`quorate: views, functions and triggers keep their earlier definitions until the next start, or "quorate migrate"`, "error", err)
 	}
 }

@@ -127,6 +127,9 @@ func TestCheckNamesWhoMaySendAndRead(t *testing.T) {
 	expectOutput(t, owner, "check -json", 0, `"exceptions":0,"holds":"the views and quorate_send let in no role`)
 
 	roles.Owner.Script(t, "ALTER TABLE executions ENABLE ROW LEVEL SECURITY")
+	expectOutput(t, owner, "check -json", 0, `"exceptions":0,"holds":"the views and quorate_send let in no role`)
+	// A view of an earlier release has no guard.
+	roles.Owner.Script(t, "DROP VIEW quorate_job_history; CREATE VIEW quorate_job_history AS SELECT id FROM executions")
 	expectOutput(t, owner, "check", 0, app+": Quorate's tables keep them out")
 }
 

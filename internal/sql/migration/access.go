@@ -13,19 +13,24 @@ import (
 
 // On PostgreSQL, a database's default privileges may give each new object to a role that is not meant to use Quorate,
 // such as an anonymous one. An operator keeps that role out of the tables by row security, or by taking its rights back.
-// Neither covers an object that comes later, and the views and quorate_send work with their owner's rights.
+// Neither covers an object that comes later, and the views and quorate_send work with their owner's rights: see guard.go.
 //
 // Such a role is called an outsider here. One that has got no more than the right to call quorate_send, or to read a
 // view, is none: somebody has chosen that.
 
 // grants has a row g for each right that a role has on one of our tables, views and functions with their owner's rights.
-const grants = `(SELECT o.*,a.grantee,a.privilege_type AS privilege,CASE WHEN a.grantee=0 THEN 'PUBLIC' ELSE a.grantee::regrole::text END AS role FROM (` +
+var grants = `(SELECT o.*,a.grantee,a.privilege_type AS privilege,CASE WHEN a.grantee=0 THEN 'PUBLIC' ELSE a.grantee::regrole::text END AS role FROM (` +
 	`SELECT relname::text AS name,'TABLE '||oid::regclass AS target,relnamespace AS home,relowner AS owner,coalesce(relacl,acldefault('r',relowner)) AS acl,` +
-	`NOT EXISTS(SELECT 1 FROM pg_options_to_table(reloptions) WHERE CASE WHEN option_name='security_invoker' THEN option_value::boolean END) AS as_owner` +
+	runsAsOwner("reloptions") + ` AS as_owner` +
 	` FROM pg_class WHERE relname=ANY(%[1]s) AND relkind IN ('r','p','v') AND pg_table_is_visible(oid)` +
 	` UNION ALL SELECT proname::text,'FUNCTION '||oid::regprocedure,pronamespace,proowner,coalesce(proacl,acldefault('f',proowner)),true` +
 	` FROM pg_proc WHERE proname=ANY(%[1]s) AND prosecdef AND pg_function_is_visible(oid)` +
 	`) o,aclexplode(o.acl) a) g`
+
+// runsAsOwner tells by a view's options that it works with its owner's rights.
+func runsAsOwner(options string) string {
+	return `NOT EXISTS(SELECT 1 FROM pg_options_to_table(` + options + `) WHERE CASE WHEN option_name='security_invoker' THEN option_value::boolean END)`
+}
 
 func grantsOn(names ...string) string {
 	return fmt.Sprintf(grants, `'{`+strings.Join(names, ",")+`}'::name[]`)
@@ -107,7 +112,8 @@ END$$`
 type Surroundings struct {
 	// Senders and Readers are the roles that have a right by which one starts jobs, or reads their inputs and results.
 	Senders, Readers []string
-	// Outsiders are those of them that the tables keep from some or all rows, and that a view or quorate_send lets in.
+	// Outsiders are those of them that the tables keep from some or all rows, and that a view or quorate_send lets in
+	// because it has no guard yet.
 	Outsiders []string
 	// OtherSchemas have tables of Quorate too, and may be the ones that were meant: they are on the path, or no path was given.
 	OtherSchemas []string
@@ -118,8 +124,8 @@ type Surroundings struct {
 
 // What to tell an operator of [Surroundings].
 const (
-	AdviceOnOutsiders = "Quorate's tables keep them out, but they can read all jobs or start any. Unless that is meant, run as the owner:" +
-		" REVOKE ALL ON quorate_jobs,quorate_job_history,quorate_demand FROM the_role; REVOKE ALL ON FUNCTION quorate_send FROM the_role"
+	AdviceOnOutsiders = "Quorate's tables keep them out, but they can read all jobs or start any" +
+		` until the tables' owner has run "quorate migrate"`
 	AdviceOnHistory = "a job that follows a failed one at its id cannot end until the tables' owner has run:" +
 		" GRANT SELECT,INSERT,UPDATE,DELETE ON quorate_history TO "
 	AdviceOnSchemas = "processes that use those tables do not see the work in these." +
@@ -129,7 +135,7 @@ const (
 var sqlSurroundings = `SELECT 'sender' AS kind,g.role AS name FROM ` + grantsOn("quorate_send", "quorate_inbox") + ` WHERE g.privilege IN ('EXECUTE','INSERT')` +
 	` UNION SELECT 'reader',g.role FROM ` + grantsOn("quorate_jobs", "quorate_job_history", "quorate_inbox", "executions", "quorate_history") + ` WHERE g.privilege='SELECT'` +
 	` UNION SELECT 'outsider',g.role FROM ` + grantsOn("quorate_send", "quorate_jobs", "quorate_job_history") + ` WHERE g.privilege IN ('EXECUTE','SELECT') AND g.as_owner` +
-	` AND ` + isOutsider(isForAllRows) +
+	` AND g.name IN (SELECT name FROM (` + Unguarded + `) u) AND ` + isOutsider(isForAllRows) +
 	` UNION SELECT 'without history',quote_ident(current_user) FROM unnest('{SELECT,INSERT}'::text[]) needed` +
 	` WHERE has_table_privilege(to_regclass('executions'),'UPDATE') AND NOT has_table_privilege(to_regclass('` + historyTable + `'),needed)` +
 	` UNION SELECT 'schema',quote_ident(n.nspname) FROM pg_class c JOIN pg_namespace n ON n.oid=c.relnamespace` +

@@ -36,8 +36,10 @@ func TestEachVersionHasAStepDown(t *testing.T) {
 				check(t, store.Migrate(t.Context(), eng))
 				check(t, store.MigrateDown(t.Context(), eng))
 			}
-			expectContent(t, upgraded, wantContent)
-			if changes := diff(wantCatalog, catalog(t, created)); changes != "" {
+			if changes := diff(withoutRewritten(wantContent), withoutRewritten(content(t, upgraded))); changes != "" {
+				t.Errorf("the database has changed:\n%s", changes)
+			}
+			if changes := diff(withoutRewritten(wantCatalog), withoutRewritten(catalog(t, created))); changes != "" {
 				t.Fatalf("the steps down do not lead to release %s: see docs/schema.md\n%s", migration.Previous, changes)
 			}
 		}

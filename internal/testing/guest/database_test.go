@@ -146,20 +146,19 @@ SELECT concat_ws(' ',relname||'.'||attname,atttypid::regtype,attnotnull,attcolla
 	FROM own JOIN pg_attribute ON attrelid=own.oid LEFT JOIN pg_attrdef ON (adrelid,adnum)=(attrelid,attnum)
 	WHERE relkind IN ('r','v') AND attnum>0 AND NOT attisdropped
 UNION ALL SELECT pg_get_indexdef(oid)||' '||indisvalid FROM own JOIN pg_index ON indexrelid=oid
-UNION ALL SELECT relname||' '||pg_get_viewdef(oid) FROM own WHERE relkind='v' AND relname<>'quorate_demand'
 UNION ALL SELECT relname||' '||pg_get_constraintdef(c.oid) FROM own JOIN pg_constraint c ON conrelid=own.oid
 UNION ALL SELECT pg_get_triggerdef(t.oid) FROM own JOIN pg_trigger t ON tgrelid=own.oid
 UNION ALL SELECT concat_ws(' ',pg_get_functiondef(oid),proacl) FROM pg_proc WHERE pronamespace=current_schema()::regnamespace
 UNION ALL SELECT 'store '||version FROM quorate_schema
 UNION ALL SELECT component||' '||max(version) FROM quorate_migrations WHERE version>0 GROUP BY component`
 
-// catalog describes all that is in the schema, but for the tools' own tables. Of quorate_demand it has only the columns,
-// since that view has been rewritten after its file was released.
+// catalog describes all that is in the schema, but for the tools' own tables. Of the views it has only the columns,
+// and of quorate_send all but the guard, since those have been rewritten after their files were released.
 func (db database) catalog(t *testing.T) []string {
 	t.Helper()
 	lines := db.texts(t, catalogQuery)
 	for i := range lines {
-		lines[i] = strings.ReplaceAll(lines[i], db.schema, "SCHEMA")
+		lines[i] = compat.WithoutSendGuard(strings.ReplaceAll(lines[i], db.schema, "SCHEMA"))
 	}
 	return lines
 }

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"context"
 	"crypto/rand"
+	"fmt"
 	"log/slog"
 	"slices"
 	"strings"
@@ -13,6 +14,7 @@ import (
 
 	"github.com/quorate/quorate/internal/testing/compat"
 	"github.com/quorate/quorate/store"
+	"github.com/quorate/quorate/store/engine"
 	"github.com/quorate/quorate/store/postgres/postgrestest"
 )
 
@@ -76,11 +78,18 @@ func (s site) ways() string {
 	return strings.Join(open, " ")
 }
 
+// unhurried keeps a busy machine from ending a change of the schema.
+type unhurried struct{ engine.Engine }
+
+func (e unhurried) Define(ctx context.Context, ddl []string) error {
+	return e.Engine.Define(context.WithoutCancel(ctx), ddl)
+}
+
 // warningsAtOpen opens a store, which upgrades the tables.
-func warningsAtOpen(t *testing.T, db compat.Database) string {
+func warningsAtOpen(t *testing.T, db compat.Database, opts ...store.Option) string {
 	t.Helper()
 	var log bytes.Buffer
-	s, err := store.New(t.Context(), db.Open(t), store.WithLogger(slog.New(slog.NewTextHandler(&log, nil))))
+	s, err := store.New(t.Context(), unhurried{db.Open(t)}, append(opts, store.WithLogger(slog.New(slog.NewTextHandler(&log, nil))))...)
 	must(t, err)
 	must(t, s.Close())
 	return log.String()
@@ -92,29 +101,87 @@ func policies(rule string) string {
 	return rowSecurity + "CREATE POLICY p ON executions " + rule + "; CREATE POLICY p ON quorate_inbox " + rule
 }
 
+const (
+	revoked    = "REVOKE ALL ON executions,quorate_inbox FROM guest"
+	onlyChosen = "ALTER DEFAULT PRIVILEGES IN SCHEMA {schema} REVOKE ALL ON TABLES FROM guest;" + revoked
+)
+
+// No process starts after the owner's script.
+func TestViewsAndFunctionGiveNoMoreThanTheTables(t *testing.T) {
+	const ownRows = "USING (definition_id='own')"
+	for _, c := range []struct{ name, script, ways string }{
+		{"the application's role", "", "read send"},
+		{"row security", rowSecurity, ""},
+		{"rights taken back", revoked, ""},
+		{"only reading is left", "REVOKE INSERT ON quorate_inbox FROM guest", "read"},
+		{"a policy for all rows", policies("TO guest USING (true)"), "read send"},
+		{"a policy that names the role", policies("USING (current_user='guest')"), "read send"},
+		{"a policy for some rows", policies(ownRows), ""},
+		{"a policy for reading", policies("FOR SELECT USING (true)"), "read"},
+		{"a policy that checks new rows", policies("USING (true) WITH CHECK (definition_id='own')"), "read"},
+		{"a restrictive policy", policies("USING (true)") + "; CREATE POLICY r ON executions AS RESTRICTIVE " + ownRows, "send"},
+		{"a role that passes row security", rowSecurity + "ALTER ROLE guest BYPASSRLS", "read send"},
+		{"granted as the manual says", rowSecurity + onlyChosen, "read send"},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			s := newSite(t)
+			migrate(t, s.Database)
+			s.run("SELECT quorate_send('echo','secret','0');" + c.script)
+			if ways := s.ways(); ways != c.ways {
+				t.Errorf("the role may %q, want %q", ways, c.ways)
+			}
+			for _, view := range []string{"quorate_job_history", "quorate_demand"} {
+				err := s.exec(t.Context(), "SET ROLE guest; SELECT count(*) FROM "+view)
+				if isRefused := strings.Contains(fmt.Sprint(err), "permission denied"); isRefused == strings.Contains(c.ways, "read") {
+					t.Errorf("%s: %v", view, err)
+				}
+			}
+		})
+	}
+}
+
+func TestTheApplicationsOwnViewsAndFunctionsMayLetARoleIn(t *testing.T) {
+	s := newSite(t)
+	migrate(t, s.Database)
+	s.run(rowSecurity + `REVOKE ALL ON quorate_jobs FROM guest; REVOKE ALL ON FUNCTION quorate_send FROM guest;
+		CREATE VIEW own_jobs AS SELECT * FROM quorate_jobs WHERE definition='own';
+		CREATE FUNCTION send_own() RETURNS boolean LANGUAGE sql SECURITY DEFINER AS $$SELECT quorate_send('own','a','0')$$`)
+	s.run("SET ROLE guest; SELECT send_own(); SELECT 1/count(*) FROM own_jobs")
+}
+
+func TestOpenWarnsOfOutsidersUntilAMigrationHasRun(t *testing.T) {
+	s := newSite(t)
+	restoreRelease(t, s.Database, compat.Newest)
+	s.run(rowSecurity)
+	if log := warningsAtOpen(t, s.Database, store.WithMustExist()); !strings.Contains(log, s.role) || !strings.Contains(log, "quorate migrate") {
+		t.Errorf("the log has %q", log)
+	}
+	migrate(t, s.Database)
+	if log := warningsAtOpen(t, s.Database, store.WithMustExist()); log != "" || s.ways() != "" {
+		t.Errorf("the role may %q, and the log has %q", s.ways(), log)
+	}
+}
+
 func TestAnUpgradeLetsInNoRoleThatTheTablesKeepOut(t *testing.T) {
-	const (
-		revoked    = "REVOKE ALL ON executions,quorate_inbox FROM guest"
-		onlyChosen = "ALTER DEFAULT PRIVILEGES IN SCHEMA {schema} REVOKE ALL ON TABLES FROM guest;" + revoked
-	)
 	for _, c := range []struct {
 		name, release, script string
 		ways                  string
-		isNamed               bool
 	}{
-		{"row security", release04, rowSecurity, "", false},
-		{"rights taken back", release04, revoked, "", false},
-		{"a policy for another role", release04, policies("TO pg_monitor USING (true)"), "", false},
-		{"the application's role", release04, "", "read send", false},
-		{"the application's role with a policy", release04, policies("TO guest USING (true)"), "read send", false},
-		{"a role that passes row security", release04, rowSecurity + "ALTER ROLE guest BYPASSRLS", "read send", false},
-		{"a policy for some rows", release04, policies("USING (definition_id='own')"), "read send", true},
-		{"a role that is only to send", release04, onlyChosen, "send", false},
-		{"let in by 0.5 despite row security", release05, rowSecurity, "read send", true},
-		{"let in by 0.5 without rights on the tables", release05, revoked, "read send", true},
-		{"put out again", release05, rowSecurity + "REVOKE ALL ON quorate_jobs FROM guest; REVOKE ALL ON FUNCTION quorate_send FROM guest", "", false},
-		{"granted as the manual says", release05, onlyChosen, "read send", false},
-		{"granted to all", release05, onlyChosen + "; REVOKE ALL ON FUNCTION quorate_send FROM guest; GRANT EXECUTE ON FUNCTION quorate_send TO PUBLIC", "read send", false},
+		{"row security", release04, rowSecurity, ""},
+		{"rights taken back", release04, revoked, ""},
+		{"a policy for another role", release04, policies("TO pg_monitor USING (true)"), ""},
+		{"the application's role", release04, "", "read send"},
+		{"the application's role with a policy", release04, policies("TO guest USING (true)"), "read send"},
+		{"a role that passes row security", release04, rowSecurity + "ALTER ROLE guest BYPASSRLS", "read send"},
+		{"a policy for some rows", release04, policies("USING (definition_id='own')"), ""},
+		{"a role that is only to send", release04, onlyChosen, "send"},
+		{"let in by 0.5 despite row security", release05, rowSecurity, ""},
+		{"let in by 0.5 without rights on the tables", release05, revoked, ""},
+		{"put out again", release05, rowSecurity + "REVOKE ALL ON quorate_jobs FROM guest; REVOKE ALL ON FUNCTION quorate_send FROM guest", ""},
+		{"granted as the manual says", release05, onlyChosen, "read send"},
+		{"let in by 0.12 despite row security", compat.Newest, rowSecurity, ""},
+		{"granted on 0.12 as the manual says", compat.Newest, rowSecurity + onlyChosen, "read send"},
+		{"granted to all", release05, onlyChosen + "; REVOKE ALL ON FUNCTION quorate_send FROM guest; GRANT EXECUTE ON FUNCTION quorate_send TO PUBLIC", "read send"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			s := newSite(t)
@@ -124,7 +191,7 @@ func TestAnUpgradeLetsInNoRoleThatTheTablesKeepOut(t *testing.T) {
 			if ways := s.ways(); ways != c.ways {
 				t.Errorf("the role may %q, want %q", ways, c.ways)
 			}
-			if isNamed := strings.Contains(log, s.role); isNamed != c.isNamed || !isNamed && log != "" {
+			if log != "" {
 				t.Errorf("the log has %q", log)
 			}
 		})

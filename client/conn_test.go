@@ -14,6 +14,7 @@ import (
 
 	"github.com/quorate/quorate/client"
 	"github.com/quorate/quorate/client/rqlitetest"
+	"github.com/quorate/quorate/internal/base/enginectx"
 	"github.com/quorate/quorate/internal/base/faketime"
 	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store/engine"
@@ -193,7 +194,7 @@ func TestCancelledCallerLeavesAtOnce(t *testing.T) {
 					wantKinds(t, err, engine.ErrNotApplied, context.DeadlineExceeded)
 					return
 				}
-				_, err := e.Exec(ctx, count(fmt.Sprint(i)))
+				_, err := e.Exec(enginectx.ByIndex.Mark(ctx), count(fmt.Sprint(i)))
 				if !errors.Is(err, context.DeadlineExceeded) {
 					t.Errorf("%v", err)
 				}
@@ -331,7 +332,7 @@ func TestCloseLeavesNothing(t *testing.T) {
 			case 2: // in the middle of work
 				hang = c.Inject(rqlitetest.Match{Kind: rqlitetest.KindDB}, rqlitetest.Hang())
 				wg.Go(func() {
-					_, err := e.Exec(context.Background(), count("x"))
+					_, err := e.Exec(enginectx.ByIndex.Mark(context.Background()), count("x"))
 					wantKinds(t, err, engine.ErrOutcomeUnknown, engine.ErrClosed)
 				})
 				wg.Go(func() {

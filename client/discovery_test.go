@@ -6,6 +6,7 @@ import (
 
 	"github.com/quorate/quorate/client"
 	"github.com/quorate/quorate/client/rqlitetest"
+	"github.com/quorate/quorate/internal/base/enginectx"
 	"github.com/quorate/quorate/internal/base/faketime"
 )
 
@@ -33,7 +34,7 @@ func TestDiscoveryCostsAnIdleClientLittle(t *testing.T) {
 			t.Errorf("ten idle minutes took:%s", describe(log))
 		}
 		c.ResetLog()
-		_, err := e.Exec(t.Context(), count("a"))
+		_, err := e.Exec(enginectx.ByIndex.Mark(t.Context()), count("a"))
 		check(t, err)
 		opened := e.Stats().Connections - connections
 		if log := c.LogOf(rqlitetest.KindAny); len(log) != 1 || opened != 0 {

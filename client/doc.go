@@ -91,8 +91,11 @@
 // statement. docs/rqlite.md lists the common differences from SQLite, and [Engine.Query] lists those in returned values.
 // These are the rare ones:
 //
-//   - The client cannot substitute values in a column default, a trigger or a view. [Open] and [Engine.Define] log a warning
-//     about those. Do not write rows that you select from a view that reads the clock, such as quorate_jobs.
+//   - The client cannot substitute values in a column default, a trigger or a view, so it refuses a write that reaches
+//     one with the time or a random value, whatever a trigger's WHEN says. It notices another client's change to the
+//     schema within two seconds, provided that the leader responds within 250 ms.
+//   - Three such writes are not refused: Quorate's own if they fire your trigger, a REPLACE that turns NULL into a default,
+//     and one that selects from Quorate's views, such as quorate_jobs.
 //   - randomblob() is refused for several rows of an UPDATE or SELECT, and with a size that is neither a number nor an
 //     argument. total_changes() is refused too. Pass the values as arguments.
 //   - random() for several rows fails in an aggregate and in a recursive query. It also fails in a condition or window over

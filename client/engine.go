@@ -54,8 +54,9 @@ var _ engine.Engine = (*Engine)(nil)
 // A statement that the database refuses, or that could give different results on different nodes, is reported as an
 // [*engine.StatementError]. The package documentation lists all errors.
 //
-// Before rqlite 9.4.2, the server commits the other statements if one with RETURNING is refused. That error therefore
-// matches [engine.ErrOutcomeUnknown]. Before rqlite 9.2.0, RETURNING cannot deliver a blob, so return hex(x) instead. Such
+// Before rqlite 9.4.2, the server does not roll back if a statement with RETURNING fails. Exec therefore accepts such a
+// statement only alone, and its failure matches [engine.ErrOutcomeUnknown].
+// Before rqlite 9.2.0, RETURNING cannot deliver a blob, so return hex(x) instead. Such
 // a value is a [*DecodeError], except in a column such as CHAR(16), where it cannot be detected. Blobs as arguments need
 // rqlite 8.31.0.
 func (e *Engine) Exec(ctx context.Context, stmts []engine.Statement) ([]engine.Result, error) {
@@ -68,15 +69,26 @@ func (e *Engine) Exec(ctx context.Context, stmts []engine.Statement) ([]engine.R
 		}
 		defer e.c.refusalLimit.Leave()
 	}
+	nextSchema, err := e.checkStatements(ctx, "exec", stmts)
+	if err != nil {
+		return nil, err
+	}
 	w, err := e.replicate(ctx, stmts)
 	if err != nil {
 		return nil, err
 	}
 	results, err := w.restoreResults(e.write(ctx, w.stmts))
-	if err == nil {
-		e.establishIdentity(ctx)
+	if nextSchema != nil {
+		e.schema.noteChange(*nextSchema, err)
 	}
-	return results, err
+	if err != nil {
+		return nil, err
+	}
+	e.establishIdentity(ctx)
+	if err := e.checkReplacements(ctx, results); err != nil {
+		return nil, &engine.Error{Op: "exec", Outcome: engine.Applied, Reason: engine.ErrProtocol, Err: err}
+	}
+	return results, nil
 }
 
 // write sends statements that are already deterministic.
@@ -151,12 +163,23 @@ func (e *Engine) exec(ctx context.Context, stmts []engine.Statement, receiptLen 
 //
 // The values are those that embedded SQLite returns, except where rqlite converts them:
 //   - A blob from an expression, an untyped column or a text column is returned as text. If it is not valid UTF-8, rqlite
-//     corrupts it, so select hex(x) instead. Query fails with a [*DecodeError] only if rqlite was built with Go 1.26 or
-//     earlier. Later builds replace such bytes with U+FFFD in a way that cannot be told from valid text.
+//     corrupts it, and Query fails with a [*DecodeError]: select hex(x) instead. A server that was built with Go 1.27 or
+//     later does not mark the bytes that it replaces, so there any text with U+FFFD gives that error.
 //   - A DATE, DATETIME or TIMESTAMP column is returned in RFC 3339 format. An integer is taken for Unix time, and a text
 //     that is not a time becomes the year 1. A BOOLEAN column is returned as 0 or 1. Select +x to get the stored value.
 //   - A whole number can change between integer and real if its column mixes the two, or if it is a real above 2^53.
 func (e *Engine) Query(ctx context.Context, level engine.Consistency, stmts []engine.Statement) ([]engine.Result, error) {
+	results, err := e.query(ctx, level, stmts)
+	if err != nil {
+		return nil, err
+	}
+	if err := e.checkReplacements(ctx, results); err != nil {
+		return nil, &engine.Error{Op: "query", Outcome: engine.NotApplied, Reason: engine.ErrProtocol, Err: err}
+	}
+	return results, nil
+}
+
+func (e *Engine) query(ctx context.Context, level engine.Consistency, stmts []engine.Statement) ([]engine.Result, error) {
 	if len(stmts) == 0 {
 		return nil, e.checkOpen("query")
 	}

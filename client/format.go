@@ -3,6 +3,7 @@ package client
 import (
 	"context"
 	"encoding/base64"
+	"errors"
 	"math"
 	"strconv"
 	"strings"
@@ -13,8 +14,7 @@ import (
 
 // rqlite's JSON loses information about bytes in two ways. A blob is sent in base64 by default, which cannot be told from a
 // text. And a blob from an expression, an untyped column or a text column is sent as a text, in which every byte that is
-// not UTF-8 is replaced. For the application's statements, the client avoids the first loss and reports the second
-// where it can.
+// not UTF-8 is replaced. For the application's statements, the client avoids the first loss and reports the second.
 //
 // Quorate's own statements need neither. They read no blobs, and one row that another program has damaged must not fail
 // a whole batch of loads.
@@ -59,7 +59,7 @@ func isBase64(s string) bool {
 
 // hasReplacedBytes reports whether the server has replaced bytes in a valid JSON string. Its encoder writes the escape
 // \ufffd for such a byte, but does not escape a U+FFFD that is really in the text. The encoder of Go 1.27
-// escapes neither, so its replacements cannot be detected.
+// escapes neither: see [Engine.checkReplacements].
 func hasReplacedBytes(quoted string) bool {
 	for {
 		_, escape, found := strings.Cut(quoted, `\`)
@@ -71,6 +71,36 @@ func hasReplacedBytes(quoted string) bool {
 		}
 		quoted = escape[1:]
 	}
+}
+
+// checkReplacements returns a [*DecodeError] if one of the application's results has a U+FFFD that may stand for replaced
+// bytes. The character is real if the server marks its replacements, which a query for an invalid byte shows.
+func (e *Engine) checkReplacements(ctx context.Context, results []engine.Result) error {
+	if !isFromApplication(ctx) {
+		return nil
+	}
+	suspect := findReplacementCharacter(results)
+	if suspect == nil {
+		return nil
+	}
+	// A follower could not forward the response to this query, so it goes to any node.
+	_, err := e.query(ctx, engine.Stale, []engine.Statement{{SQL: "SELECT CAST(x'ff' AS TEXT)"}})
+	if _, isMarked := errors.AsType[*DecodeError](err); isMarked {
+		return nil
+	}
+	return errors.Join(suspect, causeOf(err))
+}
+
+func findReplacementCharacter(results []engine.Result) *DecodeError {
+	for i, result := range results {
+		for k, v := range result.Values {
+			if text, isText := v.Text(); isText && strings.Contains(text, "\ufffd") {
+				const problem = "rqlite may have replaced bytes that are not UTF-8: select hex() of the value instead"
+				return &DecodeError{Statement: i, Column: result.Columns[k%len(result.Columns)], Problem: problem}
+			}
+		}
+	}
+	return nil
 }
 
 // blob reads an array of bytes. Its results are those of [parser.value].

@@ -10,6 +10,7 @@ import (
 
 	"github.com/quorate/quorate/client"
 	"github.com/quorate/quorate/client/rqlitetest"
+	"github.com/quorate/quorate/internal/base/enginectx"
 	"github.com/quorate/quorate/internal/base/faketime"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -81,7 +82,7 @@ func TestRejectionByAllNodesFailsAtOnce(t *testing.T) {
 				}
 				began := time.Now()
 				for range 20 {
-					_, err := e.Exec(t.Context(), count("a"))
+					_, err := e.Exec(enginectx.ByIndex.Mark(t.Context()), count("a"))
 					wantKinds(t, err, engine.ErrNotApplied, engine.ErrUnauthorized)
 				}
 				took, sent := time.Since(began), requests(c, rqlitetest.KindDB)

@@ -12,6 +12,7 @@ import (
 
 	"github.com/quorate/quorate/client"
 	"github.com/quorate/quorate/client/rqlitetest"
+	"github.com/quorate/quorate/internal/base/enginectx"
 	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
@@ -146,7 +147,7 @@ func TestCommitsWithTimesAndRandomValues(t *testing.T) {
 	})
 }
 
-func TestWarnsOfSchemasThatLetNodesDiffer(t *testing.T) {
+func TestWarnsOfTriggersThatLetNodesDiffer(t *testing.T) {
 	inBubble(t, func(t *testing.T, c *rqlitetest.Cluster, _ *client.Engine) {
 		if _, err := c.Exec(t.Context(), `CREATE TABLE theirs(at DEFAULT CURRENT_TIMESTAMP)`); err != nil {
 			t.Fatal(err)
@@ -167,10 +168,8 @@ func TestWarnsOfSchemasThatLetNodesDiffer(t *testing.T) {
 			}
 		}
 		got := log.String()
-		for _, want := range []string{"the table theirs reads the clock", "the table drawn draws a random value", "the trigger touch reads the clock"} {
-			if !strings.Contains(got, want) || strings.Count(got, "level=WARN") != 3 {
-				t.Errorf("want three warnings, one that %s:\n%s", want, got)
-			}
+		if !strings.Contains(got, "the trigger touch reads the clock") || strings.Count(got, "level=WARN") != 1 {
+			t.Errorf("want one warning, of the trigger:\n%s", got)
 		}
 	})
 }
@@ -211,11 +210,12 @@ func TestConcurrentWritesShareOneReadOfTheSchema(t *testing.T) {
 			}
 			cluster.ResetLog()
 			var writers sync.WaitGroup
-			writers.Go(func() { _, _ = e.Exec(within(t, c.firstTimeout), update) })
+			// The marks keep the writers from starting the read in the background.
+			writers.Go(func() { _, _ = e.Exec(enginectx.ByIndex.Mark(within(t, c.firstTimeout)), update) })
 			time.Sleep(time.Millisecond)
 			for range 60 {
 				writers.Go(func() {
-					if _, err := e.Exec(t.Context(), update); err != nil {
+					if _, err := e.Exec(enginectx.ByIndex.Mark(t.Context()), update); err != nil {
 						t.Errorf("%s: %v", name, err)
 					}
 				})

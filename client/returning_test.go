@@ -8,6 +8,7 @@ import (
 
 	"github.com/quorate/quorate/client"
 	"github.com/quorate/quorate/client/rqlitetest"
+	"github.com/quorate/quorate/internal/base/enginectx"
 	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -25,6 +26,7 @@ func reportVersion(c *rqlitetest.Cluster, version string) *rqlitetest.Fault {
 	}))
 }
 
+// The statements are marked as Quorate's own, since the application's would be refused beforehand.
 func TestVerdictOfARefusedStatementBesideReturning(t *testing.T) {
 	const taken = `INSERT INTO t (id) VALUES ('taken')`
 	other := count("other")[0]
@@ -52,7 +54,7 @@ func TestVerdictOfARefusedStatementBesideReturning(t *testing.T) {
 					if isOld && test.continues {
 						wantKind, wantApplied = engine.ErrOutcomeUnknown, 1
 					}
-					_, err := e.Exec(t.Context(), test.stmts)
+					_, err := e.Exec(enginectx.ByIndex.Mark(t.Context()), test.stmts)
 					wantKinds(t, err, wantKind)
 					if got := applied(t, c, "other"); got != wantApplied {
 						t.Errorf("the other statement was applied %d times, want %d", got, wantApplied)
@@ -66,7 +68,7 @@ func TestVerdictOfARefusedStatementBesideReturning(t *testing.T) {
 func TestResultsAfterARefusalMakeTheOutcomeUnknown(t *testing.T) {
 	inBubble(t, func(t *testing.T, c *rqlitetest.Cluster, e *client.Engine) {
 		reportVersion(c, "v10.2.7")
-		_, err := e.Exec(t.Context(), []engine.Statement{returning(`INSERT INTO nowhere VALUES (1) RETURNING id`), count("a")[0]})
+		_, err := e.Exec(enginectx.ByIndex.Mark(t.Context()), []engine.Statement{returning(`INSERT INTO nowhere VALUES (1) RETURNING id`), count("a")[0]})
 		wantKinds(t, err, engine.ErrOutcomeUnknown)
 	}, rqlitetest.Emulate("v8.43.4"))
 }
@@ -91,12 +93,14 @@ func checkReturnedBlobs(t *testing.T, e *client.Engine) (isComplete bool) {
 		}
 	}
 	// The error's advice works, and values that cannot be blobs are not refused.
-	got, err := e.Exec(t.Context(), []engine.Statement{
-		returning(`INSERT INTO files VALUES(x'00ff','abcd','abcd') RETURNING hex(body), CAST(owner AS TEXT), name`),
-		returning(`INSERT INTO files VALUES('{}','a-b',NULL) RETURNING body, owner`),
-	})
-	if err != nil || !slices.Equal(slices.Concat(got[0].Values, got[1].Values), testkit.Values("00FF", "abcd", "abcd", "{}", "a-b")) {
-		t.Errorf("%v, %v", got, err)
+	for sql, want := range map[string][]engine.Value{
+		`INSERT INTO files VALUES(x'00ff','abcd','abcd') RETURNING hex(body), CAST(owner AS TEXT), name`: testkit.Values("00FF", "abcd", "abcd"),
+		`INSERT INTO files VALUES('{}','a-b',NULL) RETURNING body, owner`:                                testkit.Values("{}", "a-b"),
+	} {
+		got, err := e.Exec(t.Context(), []engine.Statement{returning(sql)})
+		if err != nil || !slices.Equal(got[0].Values, want) {
+			t.Errorf("%v, %v", got, err)
+		}
 	}
 	return isComplete
 }

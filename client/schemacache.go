@@ -13,7 +13,7 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// schemaCache holds the facts about the application's schema that [Engine.replicate] needs.
+// schemaCache holds the facts about the application's schema that [Engine.replicate] and [Engine.checkStatements] need.
 type schemaCache struct {
 	// refreshing admits one refresh at a time. Unlike a mutex, it lets a caller stop waiting.
 	refreshing chan struct{}
@@ -21,7 +21,13 @@ type schemaCache struct {
 	mu         sync.Mutex
 	indexed    map[string]bool // the indexed expressions; copied on write
 	withRowids map[string]bool // the tables that have rowids; copied on write
+	schema     appsql.Schema
 	refreshed  time.Time
+	changes    int // how often this engine has changed the schema
+	// background is closed when the read of refreshSchemaBriefly ends, or is nil. Writes wait for it until patience.
+	background chan struct{}
+	patience   time.Time
+	trusted    time.Time       // Until then, writes do not wait for that read at all.
 	warned     map[string]bool // the warnings that have been logged
 }
 
@@ -29,6 +35,12 @@ func (e *Engine) replicationFacts(now time.Time) appsql.Nodes {
 	e.schema.mu.Lock()
 	defer e.schema.mu.Unlock()
 	return appsql.Nodes{Now: now, Indexed: e.schema.indexed, WithRowids: e.schema.withRowids}
+}
+
+func (s *schemaCache) objects() appsql.Schema {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return s.schema
 }
 
 // schemaLifetime is how long the cached schema is used before it is read again.
@@ -50,10 +62,60 @@ func (e *Engine) refreshSchema(ctx context.Context) {
 	defer e.c.endWork()
 	// The time is set first, so that a Define during the read invalidates the result.
 	s.setRefreshed(time.Now())
+	hasLeader := e.c.leader.current() != nil
 	e.readSchema(ctx)
-	if ctx.Err() != nil {
+	if ctx.Err() != nil || !hasLeader {
 		s.setRefreshed(time.Time{}) // The read may have been cut short, so the next caller repeats it.
 	}
+}
+
+// maxSchemaWait is how long a read of the schema may hold up writes that would also work without it.
+const maxSchemaWait = 250 * time.Millisecond
+
+// refreshSchemaBriefly is refreshSchema in the background, so that a busy writer never waits for it. One that has been
+// idle does. But if the leader is slow, it goes on with the cached schema, because only its write can find the next leader.
+func (e *Engine) refreshSchemaBriefly(ctx context.Context) {
+	s, now := e.schema, time.Now()
+	s.mu.Lock()
+	if s.background == nil && now.Sub(s.refreshed) >= schemaLifetime && e.c.beginWork() {
+		s.background, s.patience = make(chan struct{}), now.Add(maxSchemaWait)
+		go func() {
+			defer e.c.endWork()
+			e.refreshSchema(e.c.lifetime)
+			s.mu.Lock()
+			defer s.mu.Unlock()
+			s.trusted = s.refreshed.Add(2 * schemaLifetime)
+			close(s.background)
+			s.background = nil
+		}()
+	}
+	done, wait := s.background, s.patience.Sub(now)
+	isTrusted := now.Before(s.trusted)
+	s.mu.Unlock()
+	if done == nil || isTrusted {
+		return
+	}
+	if deadline, ok := ctx.Deadline(); ok {
+		wait = min(wait, deadline.Sub(now)/4)
+	}
+	select {
+	case <-done:
+	case <-time.After(wait):
+	case <-ctx.Done():
+	}
+}
+
+// noteChange follows a request that may have changed the schema to next, and has ended with err.
+func (s *schemaCache) noteChange(next appsql.Schema, err error) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if err == nil {
+		s.schema = next
+	} else {
+		s.trusted = time.Time{}
+	}
+	s.changes++
+	s.refreshed = time.Time{}
 }
 
 func (s *schemaCache) wasRefreshedAfter(t time.Time) bool {
@@ -94,9 +156,9 @@ func (e *Engine) noteReplicated(r appsql.Replicated) {
 	}
 }
 
-// schemaQuery asks for the definitions that may have times or random values, and for the tables with rowids. A virtual
-// table has no root page, and to index_info a table without rowids is an index.
-var schemaQuery = []byte(`["SELECT sql FROM sqlite_master WHERE name NOT GLOB 'quorate_*' AND (sql LIKE '%time%' OR sql LIKE '%date%'` +
+// schemaQuery asks for the definitions that may have times or random values or lead to some, and for the tables with
+// rowids. A virtual table has no root page, and to index_info a table without rowids is an index.
+var schemaQuery = []byte(`["SELECT sql FROM sqlite_master WHERE name NOT GLOB 'quorate_*' AND (type IN ('trigger','view') OR sql LIKE '%references%' OR sql LIKE '%time%' OR sql LIKE '%date%'` +
 	` OR sql LIKE '%julianday%' OR sql LIKE '%unixepoch%' OR sql LIKE '%random%')",` +
 	`"SELECT m.name FROM sqlite_master m WHERE m.type='table' AND m.rootpage>0 AND NOT EXISTS(SELECT 1 FROM pragma_index_info(m.name))"]`)
 
@@ -107,6 +169,9 @@ func (e *Engine) readSchema(ctx context.Context) {
 	if leader == nil {
 		return
 	}
+	e.schema.mu.Lock()
+	changes := e.schema.changes
+	e.schema.mu.Unlock()
 	r, f := e.c.probe(ctx, leader, http.MethodPost, "/db/query", "level=none", schemaQuery)
 	var results []engine.Result
 	if f == nil {
@@ -117,8 +182,10 @@ func (e *Engine) readSchema(ctx context.Context) {
 		e.c.log.Debug("rqlite's schema cannot be read", "error", e.c.nodes.scrubber.Error(f.err))
 		return
 	}
+	var schema appsql.Schema
 	for _, v := range results[0].Values {
 		sql, _ := v.Text()
+		schema, _ = schema.Run(sql) // A stored definition writes no rows.
 		if r, err := appsql.Replicate(sql, nil, appsql.Nodes{}); err == nil {
 			e.noteReplicated(r)
 		}
@@ -131,4 +198,7 @@ func (e *Engine) readSchema(ctx context.Context) {
 	e.schema.mu.Lock()
 	defer e.schema.mu.Unlock()
 	e.schema.withRowids = withRowids
+	if e.schema.changes == changes { // Otherwise the read may be older than the cache.
+		e.schema.schema = schema
+	}
 }

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"sync"
 
+	"github.com/quorate/quorate/internal/base/enginectx"
 	"github.com/quorate/quorate/internal/base/nature"
 	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store/engine"
@@ -96,6 +97,7 @@ var execCases = []engineCase{
 		}
 	}},
 	{promise: "RETURNING returns columns and rows, and columns where no row is", run: func(s *seam) {
+		s.ctx = enginectx.ByIndex.Mark(s.ctx) // Early rqlite accepts only Quorate's own RETURNING among other statements.
 		insert := "INSERT INTO storetest(k,v) VALUES(?,?),(?,?) ON CONFLICT(k) DO NOTHING RETURNING k,v"
 		returning := func(sql string, args ...any) engine.Statement {
 			return engine.Statement{SQL: sql, Args: testkit.Values(args...), Returning: true}

@@ -2,7 +2,6 @@ package appsql
 
 import (
 	"errors"
-	"fmt"
 	"slices"
 	"strings"
 	"time"
@@ -155,28 +154,18 @@ func (r *replicator) sensitiveCall(i int) (call, bool) {
 	return r.callAt(i)
 }
 
-// checkSchema warns of defaults, triggers and views, which run where no client can give them a time or a random value.
-// They stay as they are written: a constant would give every row the same token.
+// checkSchema notes the expressions of an index. It also warns of a trigger that differs between the nodes, since [Schema]
+// cannot refuse Quorate's own writes that fire it.
 func (r *replicator) checkSchema(kind, name string) {
 	if strings.HasPrefix(name, "quorate_") {
 		return
 	}
-	subject := fmt.Sprintf("the %s %s", strings.ToLower(kind), name)
+	if kind == "TRIGGER" && r.varies(span{0, len(r.tokens) - 1}) {
+		r.warn("the trigger " + name + " reads the clock or draws a random value; let it use a column that the statement sets")
+	}
 	for i := range r.tokens {
-		c, isCall := r.sensitiveCall(i)
-		isRandom := isCall && strings.HasPrefix(c.function, "random")
-		switch {
-		case isCall && kind == "INDEX":
+		if c, isCall := r.sensitiveCall(i); isCall && kind == "INDEX" {
 			r.noteIndexed(c)
-		case isRandom && kind == "VIEW":
-			r.warn(subject + " draws random values, so a write that reads it leaves other rows on each node")
-		case isRandom:
-			r.warn(subject + " draws a random value, which differs between the nodes; pass the value as an argument")
-		case !r.isClockKeyword(i) && !(isCall && r.readsClock(c)):
-		case kind == "VIEW":
-			r.warn(subject + " reads the clock, so a write that reads it leaves other rows on each node")
-		default:
-			r.warn(subject + " reads the clock, which gives each node another time; set the time in the statement that writes")
 		}
 	}
 }

@@ -21,6 +21,25 @@ func SpaceAfterReturning(sql string) string {
 // HasReturning reports whether a statement in SQLite's dialect has a RETURNING clause.
 func HasReturning(sql string) bool { return endOfReturning(sql) > 0 }
 
+// ReturnsOwnRows reports whether a text has RETURNING, other than on one of Quorate's tables. isAtomic tells that it has no
+// effect if it fails, even if nobody rolls back.
+func ReturnsOwnRows(sql string) (returns, isAtomic bool) {
+	if !HasReturning(sql) {
+		return false, false
+	}
+	statements, _ := split(sql)
+	ts := statements[0]
+	var first effects
+	ts.locate()
+	first.add(ts)
+	isQuorates := len(first.writes) > 0 && strings.HasPrefix(first.writes[0].table, "quorate_")
+	keepsEarlierRows := false
+	for i := range ts {
+		keepsEarlierRows = keepsEarlierRows || ts.is(i, "OR") && ts.is(i+1, "FAIL")
+	}
+	return !isQuorates, len(statements) == 1 && !keepsEarlierRows
+}
+
 // endOfReturning returns the position after the keyword RETURNING, or 0 if the statement lacks it.
 func endOfReturning(sql string) int {
 	for l := (sqllex.Lexer{SQL: sql, SQLite: true}); l.Next(); {

@@ -20,8 +20,9 @@ import (
 // random version, so that a version read before the deletion does not match it.
 const (
 	leaseReadSQL    = `SELECT token,version,lease_us,deadline_us-?2 AS remaining FROM quorate_locks WHERE name=?1`
-	leaseAcquireSQL = `INSERT INTO quorate_locks(name,token,released,fence,version,lease_us,deadline_us) VALUES(?1,?3,'',0,?4,?5,?6)
-ON CONFLICT(name) DO UPDATE SET token=?3,version=quorate_locks.version+1,lease_us=?5,deadline_us=?6 WHERE quorate_locks.version=?2 AND quorate_locks.token=?7`
+	leaseAcquireSQL = `INSERT INTO quorate_locks(name,token,released,fence,version,lease_us,deadline_us) VALUES(?1,?3,?8,0,?4,?5,?6)
+ON CONFLICT(name) DO UPDATE SET token=?3,version=quorate_locks.version+1,lease_us=?5,deadline_us=?6,
+released=CASE WHEN quorate_locks.released='' THEN ?8 ELSE quorate_locks.released END WHERE quorate_locks.version=?2 AND quorate_locks.token=?7`
 	leaseDeleteSQL = `DELETE FROM quorate_locks WHERE name=?1 AND version=?2 AND token=?3 AND fence=0`
 	leaseVacateSQL = `UPDATE quorate_locks SET token='',version=version+1,deadline_us=0 WHERE name=?1 AND version=?2 AND token=?3`
 )
@@ -59,7 +60,7 @@ func (p *Provider) AcquireLease(ctx context.Context, name, holder string, ttl ti
 			return nil
 		}
 		return []engine.Statement{statement(leaseAcquireSQL, engine.Text(name), engine.Int(row.version),
-			engine.Text(token), engine.Int(1+rand.Int64N(1<<52)), engine.Int(ttl.Microseconds()), p.now(ttl), engine.Text(row.token))}
+			engine.Text(token), engine.Int(1+rand.Int64N(1<<52)), engine.Int(ttl.Microseconds()), p.now(ttl), engine.Text(row.token), engine.Text(lease.Label(ctx)))}
 	})
 }
 

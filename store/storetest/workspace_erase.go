@@ -3,6 +3,7 @@ package storetest
 import (
 	"context"
 	"errors"
+	"time"
 
 	"github.com/quorate/quorate/store/engine"
 	"github.com/quorate/quorate/store/workspace"
@@ -37,6 +38,13 @@ func (w *rulesEnv) populate(ref workspace.Ref, events int) {
 	w.must(w.ws.SaveCursor(w.ctx, ref, "c", 1))
 }
 
+func (w *wsEnv) takesLease(ref workspace.Ref, holder string) bool {
+	w.Helper()
+	acquired, err := w.ws.AcquireLease(w.ctx, ref, "key", holder, time.Hour)
+	w.must(err)
+	return acquired
+}
+
 var wsEraseCases = []workspaceCase{
 	{promise: "an erasure removes all rows of a workspace, and no others", run: withRules(func(w *rulesEnv) {
 		kept := []workspace.Ref{wsRef("w2"), {Tenant: "t2", Workspace: "w1"}}
@@ -53,6 +61,12 @@ var wsEraseCases = []workspaceCase{
 		}
 		w.equal("created again", seqs(w.append(ws1, entry(workspaceID(0)))), "[1]")
 	})},
+	{promise: "an erasure removes the leases of a workspace, and no others", run: func(w *wsEnv) {
+		w.equal("acquired", w.takesLease(ws1, "anna") && w.takesLease(wsRef("w2"), "anna"), true)
+		w.must(w.another().Erase(w.ctx, ws1))
+		w.equal("erased", w.takesLease(ws1, "ben"), true)
+		w.equal("kept", w.takesLease(wsRef("w2"), "ben"), false)
+	}},
 	{promise: "an erasure ends subscriptions and consumers in all processes, even if the log grows again", run: func(w *wsEnv) {
 		for _, again := range [][]workspace.Entry{nil, entries("x", "y", "z")} {
 			w.append(ws1, entries("a", "b")...)

@@ -56,7 +56,7 @@ func erasuresOf(res *engine.Result) (int64, error) {
 	return r.int("seq"), r.err
 }
 
-// Erase deletes a workspace: its events, documents and cursors, and the runs of package
+// Erase deletes a workspace: its events, documents, cursors and leases, and the runs of package
 // rules. Its subscriptions and consumers end with [ErrErased], in all processes. Erasing a workspace
 // that does not exist is no error.
 //
@@ -72,7 +72,8 @@ func erasuresOf(res *engine.Result) (int64, error) {
 //
 //   - The rows that [Tx.Exec] wrote to your own tables. Delete them after Erase has returned.
 //   - A count of the workspace's erasures, under a SHA-256 hash of ref.
-//   - Leases. Their names are hashes too, and they expire as usual.
+//   - Leases whose [LeaseName] you have also used for a lock, and those that only Quorate 0.12 or
+//     earlier has acquired or renewed. Their names are hashes too, and they expire as usual.
 //   - Copies in backups and in a server's own files: see docs/cleanup.md.
 func (s *Store) Erase(ctx context.Context, ref Ref) error {
 	if err := cmp.Or(ref.checkStored(), s.Outside(ctx)); err != nil {
@@ -113,6 +114,9 @@ func (s *Store) readErasures(ctx context.Context, ref Ref) (exists bool, erasure
 
 func (s *Store) finishErasure(ctx context.Context, ref Ref, existed bool, erasures int64) error {
 	if err := s.eraseData(ctx, ref); err != nil {
+		return err
+	}
+	if err := s.eraseLeases(ctx, ref); err != nil {
 		return err
 	}
 	_, err := s.write(ctx, ref,

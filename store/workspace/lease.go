@@ -29,7 +29,7 @@ import (
 // [ErrOutcomeUnknown], after which it is safe to retry.
 func (s *Store) AcquireLease(ctx context.Context, ref Ref, key, holder string, ttl time.Duration) (acquired bool, err error) {
 	err = s.onLease(ctx, ref, key, func(p *coordination.Provider, name string) (err error) {
-		acquired, err = p.AcquireLease(ctx, name, holder, ttl)
+		acquired, err = p.AcquireLease(lease.WithLabel(ctx, ref.digest()), name, holder, ttl)
 		return err
 	})
 	return acquired, err

@@ -2,6 +2,7 @@ package bounds
 
 import (
 	"context"
+	"errors"
 	"time"
 
 	"github.com/quorate/quorate/store/workspace"
@@ -24,6 +25,7 @@ func (w *world) playWorkspaces() {
 	}
 	w.ok(s.SaveCursor(ctx, ref, "c", 1))
 	must(s.Cursor(ctx, ref, "c"))
+	must(s.Get(ctx, ref, "state", "d1", "d2"))
 	w.ok(s.Transact(ctx, ref, func(ctx context.Context, tx *workspace.Tx) error {
 		must(tx.Get(ctx, "state", "d1", "d2"))
 		must(tx.List(ctx, "few"))
@@ -36,6 +38,8 @@ func (w *world) playWorkspaces() {
 	defer cancel()
 	for range s.Subscribe(waiting, ref, must(s.HeadSeq(ctx, ref))) { // it polls until its context ends
 	}
+
+	w.followLog(s, ref)
 
 	w.scene("rules")
 	runs := must(rules.New(ctx, s))
@@ -56,4 +60,36 @@ func (w *world) playWorkspaces() {
 	must(runs.Runs(ctx, ref, rules.Filter{Status: rules.Dead, Limit: 10}))
 	must(s.Workspaces(ctx))
 	must(s.Documents(ctx, ref, "state"))
+
+	w.scene("erase a workspace")
+	must(s.AcquireLease(ctx, ref, "key", "holder", time.Minute))
+	w.ok(s.Erase(ctx, workspace.Ref{Tenant: "t", Workspace: "old/1"}))
+	w.ok(s.Erase(ctx, ref))
+}
+
+// followLog reads the first pages of a long log. The consumer loses twice, so it also places a hold.
+func (w *world) followLog(s *workspace.Store, ref workspace.Ref) {
+	w.scene("follow a log")
+	for e, err := range s.Subscribe(w.ctx, ref, 0) {
+		w.ok(err)
+		if e.Seq == 100 {
+			break
+		}
+	}
+	rival := must(workspace.New(w.ctx, w.eng, workspace.WithLogger(quiet)))
+	defer func() { w.ok(rival.Close()) }()
+	calls, enough := 0, errors.New("enough")
+	err := s.Consume(w.ctx, ref, "c", func(_ context.Context, _ *workspace.Tx, events []workspace.Envelope) error {
+		calls++
+		if calls <= 2 {
+			return rival.Transact(w.ctx, ref, func(_ context.Context, tx *workspace.Tx) error { return workspace.Save(tx, "state", "d1", 1) })
+		}
+		if events[0].Seq > 500 {
+			return enough
+		}
+		return nil
+	})
+	if err != enough {
+		w.ok(err)
+	}
 }

@@ -231,7 +231,14 @@ func workspaces() []bound {
 			"INSERT quorate_ws_documents", "DELETE quorate_ws_documents", "INSERT quorate_ws_cursors", "application in a workspace"),
 		[]bound{
 			is("SELECT quorate_ws_events", 100, 0, "its limit, for each type"),
+			is("SELECT quorate_ws_events", 7000, 0, "a page of 1,000, and their sizes").in("follow a log"),
 			is("SELECT quorate_ws_runs", 200, 0, "its limit for each status, or the unfinished runs of one scope"),
+			is("DELETE quorate_ws_workspaces", few, 1, "its keys"),
+			is("DELETE quorate_ws_cursors", 5000, 1000, "a page of 1,000"),
+			is("DELETE quorate_ws_events", 5000, 1000, "the same"),
+			is("DELETE quorate_ws_runs", 5000, 1000, "the same"),
+			is("DELETE quorate_ws_commits", 5000, 1000, "the same").in("erase a workspace"),
+			is("DELETE quorate_ws_documents", 5000, 1000, "the same").in("erase a workspace"),
 		})
 }
 

@@ -932,6 +932,9 @@ DELETE FROM quorate_limits WHERE name=?1 AND key=?2;
 DELETE FROM quorate_locks WHERE name=?1 AND released=?2 AND deadline_us=0 AND fence=0;
 
 -- DELETE quorate_locks
+DELETE FROM quorate_locks WHERE name=?1 AND released=?2 AND fence=0;
+
+-- DELETE quorate_locks
 DELETE FROM quorate_locks WHERE name=?1 AND version=?2 AND token=?3 AND fence=0;
 
 -- DELETE quorate_rwlock_holders
@@ -961,13 +964,55 @@ DELETE FROM quorate_rwlock_holders WHERE name=?1 AND kind='i' AND deadline_us<=?
 DELETE FROM quorate_rwlock_holders WHERE name=?1 AND kind=?2 AND token=?3 AND version=?4;
 
 -- DELETE quorate_ws_commits
+DELETE
+FROM quorate_ws_commits
+WHERE rowid IN (SELECT page.rowid FROM quorate_ws_commits page WHERE tenant_id=?1 AND workspace_id=?2 ORDER BY revision LIMIT ?3)
+  AND NOT EXISTS(SELECT 1 FROM quorate_ws_workspaces WHERE tenant_id=?1 AND workspace_id=?2 AND hold<>'erasing');
+
+-- DELETE quorate_ws_commits
+DELETE
+FROM quorate_ws_commits
+WHERE tenant_id=?1
+  AND workspace_id=?2
+  AND revision=(SELECT revision-?3 FROM quorate_ws_workspaces WHERE tenant_id=?1 AND workspace_id=?2);
+
+-- DELETE quorate_ws_commits
 DELETE FROM quorate_ws_commits WHERE tenant_id=?1 AND workspace_id=?2 AND revision=?3;
+
+-- DELETE quorate_ws_cursors
+DELETE
+FROM quorate_ws_cursors
+WHERE rowid IN (SELECT page.rowid FROM quorate_ws_cursors page WHERE tenant_id=?1 AND workspace_id=?2 ORDER BY name LIMIT ?3)
+  AND NOT EXISTS(SELECT 1 FROM quorate_ws_workspaces WHERE tenant_id=?1 AND workspace_id=?2 AND hold<>'erasing');
+
+-- DELETE quorate_ws_documents
+DELETE
+FROM quorate_ws_documents
+WHERE rowid IN (
+  SELECT page.rowid FROM quorate_ws_documents page WHERE tenant_id=?1 AND workspace_id=?2 ORDER BY kind,name LIMIT ?3
+)
+  AND NOT EXISTS(SELECT 1 FROM quorate_ws_workspaces WHERE tenant_id=?1 AND workspace_id=?2 AND hold<>'erasing');
 
 -- DELETE quorate_ws_documents
 DELETE FROM quorate_ws_documents WHERE tenant_id=?1 AND workspace_id=?2 AND kind=?3 AND name=?4;
 
 -- DELETE quorate_ws_documents
 DELETE FROM quorate_ws_documents WHERE tenant_id=?1 AND workspace_id=?2 AND unlikely(kind=?3);
+
+-- DELETE quorate_ws_events
+DELETE
+FROM quorate_ws_events
+WHERE rowid IN (SELECT page.rowid FROM quorate_ws_events page WHERE tenant_id=?1 AND workspace_id=?2 ORDER BY seq LIMIT ?3)
+  AND NOT EXISTS(SELECT 1 FROM quorate_ws_workspaces WHERE tenant_id=?1 AND workspace_id=?2 AND hold<>'erasing');
+
+-- DELETE quorate_ws_runs
+DELETE
+FROM quorate_ws_runs
+WHERE rowid IN (SELECT page.rowid FROM quorate_ws_runs page WHERE tenant_id=?1 AND workspace_id=?2 ORDER BY id LIMIT ?3)
+  AND NOT EXISTS(SELECT 1 FROM quorate_ws_workspaces WHERE tenant_id=?1 AND workspace_id=?2 AND hold<>'erasing');
+
+-- DELETE quorate_ws_workspaces
+DELETE FROM quorate_ws_workspaces WHERE tenant_id=?1 AND workspace_id=?2 AND hold='erasing';
 
 -- INSERT quorate_cache
 INSERT INTO quorate_cache (space,key,value,expires,until,took,version,written)
@@ -1112,9 +1157,10 @@ RETURNING fence;
 
 -- INSERT quorate_locks
 INSERT INTO quorate_locks(name,token,released,fence,version,lease_us,deadline_us)
-VALUES(?1,?3,'',0,?4,?5,?6)
+VALUES(?1,?3,?8,0,?4,?5,?6)
 ON CONFLICT(name) DO UPDATE
-SET token=?3,version=quorate_locks.version+1,lease_us=?5,deadline_us=?6
+SET token=?3,version=quorate_locks.version+1,lease_us=?5,deadline_us=?6,
+  released=CASE WHEN quorate_locks.released='' THEN ?8 ELSE quorate_locks.released END
 WHERE quorate_locks.version=?2 AND quorate_locks.token=?7;
 
 -- INSERT quorate_migrations
@@ -1212,7 +1258,23 @@ SET version=excluded.version
 WHERE excluded.version>quorate_schema.version;
 
 -- INSERT quorate_ws_commits
+INSERT INTO quorate_ws_commits(tenant_id,workspace_id,revision,token)
+SELECT tenant_id,workspace_id,revision,hold
+FROM quorate_ws_workspaces
+WHERE tenant_id=?1 AND workspace_id=?2 AND hold=?3
+ON CONFLICT DO NOTHING;
+
+-- INSERT quorate_ws_commits
 INSERT INTO quorate_ws_commits(tenant_id,workspace_id,revision,token) VALUES(?1,?2,?3,?4);
+
+-- INSERT quorate_ws_cursors
+INSERT INTO quorate_ws_cursors(tenant_id,workspace_id,name,seq)
+SELECT '',?3,'erasures',?4
+FROM quorate_ws_workspaces
+WHERE tenant_id=?1 AND workspace_id=?2 AND hold='erasing'
+ON CONFLICT(tenant_id,workspace_id,name) DO UPDATE
+SET seq=excluded.seq
+WHERE quorate_ws_cursors.seq<excluded.seq;
 
 -- INSERT quorate_ws_cursors
 INSERT INTO quorate_ws_cursors(tenant_id,workspace_id,name,seq)
@@ -1322,6 +1384,9 @@ WHERE name>=?
   END>?;
 
 -- SELECT quorate_locks
+SELECT name AS name,released AS label FROM quorate_locks WHERE name>?1 AND name<'ws;' ORDER BY name LIMIT ?2;
+
+-- SELECT quorate_locks
 SELECT name,CASE WHEN fence=0 AND token<>'' AND deadline_us<?2 THEN version END AS abandoned,token
 FROM quorate_locks
 WHERE name>?1
@@ -1401,6 +1466,9 @@ WHERE tenant_id=?1 AND workspace_id=?2;
 
 -- SELECT quorate_ws_cursors
 SELECT 1 AS one FROM quorate_ws_cursors WHERE 1=0;
+
+-- SELECT quorate_ws_cursors
+SELECT seq AS seq FROM quorate_ws_cursors WHERE tenant_id='' AND workspace_id=?1 AND name='erasures';
 
 -- SELECT quorate_ws_cursors
 SELECT seq AS seq FROM quorate_ws_cursors WHERE tenant_id=?1 AND workspace_id=?2 AND name=?3;
@@ -1914,11 +1982,20 @@ SELECT 1 AS one FROM quorate_ws_workspaces WHERE 1=0;
 SELECT tenant_id AS tenant_id,workspace_id AS workspace_id FROM quorate_ws_workspaces WHERE head_seq>0;
 
 -- SELECT quorate_ws_workspaces
+SELECT w.revision AS revision,c.token AS token
+FROM quorate_ws_workspaces w
+  LEFT JOIN quorate_ws_commits c ON c.tenant_id=w.tenant_id AND c.workspace_id=w.workspace_id AND c.revision=?3
+WHERE w.tenant_id=?1 AND w.workspace_id=?2;
+
+-- SELECT quorate_ws_workspaces
 WITH q(tenant_id,workspace_id) AS (VALUES (?1,?2))
 SELECT w.tenant_id AS tenant_id,w.workspace_id AS workspace_id,w.head_seq AS head_seq,w.head_ts AS head_ts,w.token AS token,
   w.hold AS hold
 FROM q CROSS JOIN quorate_ws_workspaces w
 WHERE w.tenant_id=q.tenant_id AND w.workspace_id=q.workspace_id;
+
+-- SELECT sqlite_master
+SELECT 1 AS one FROM sqlite_master WHERE name=?1;
 
 -- SELECT sqlite_master
 SELECT 1 AS one FROM sqlite_master m JOIN pragma_table_info(m.name) p WHERE m.name=?1 AND p.name=?2;
@@ -2162,6 +2239,13 @@ UPDATE quorate_schedules SET fired=?2,claimed_by='' WHERE name=?1 AND fired>?3 A
 
 -- UPDATE quorate_ws_workspaces
 UPDATE quorate_ws_workspaces
+SET hold='erasing',hold_us=?5,revision=revision+1
+WHERE tenant_id=?1
+  AND workspace_id=?2
+  AND coalesce((SELECT seq FROM quorate_ws_cursors WHERE tenant_id='' AND workspace_id=?3 AND name='erasures'),0)=?4;
+
+-- UPDATE quorate_ws_workspaces
+UPDATE quorate_ws_workspaces
 SET token=?3,head_seq=head_seq+?4,head_ts=CASE WHEN head_seq>0 AND (?4=0 OR head_ts>?5) THEN head_ts ELSE ?5 END,
   hold=CASE WHEN hold=?6 THEN '' ELSE hold END
 WHERE tenant_id=?1
@@ -2177,7 +2261,7 @@ SET token=?3,head_seq=head_seq+?4,head_ts=CASE WHEN head_seq>0 AND (?4=0 OR head
 WHERE tenant_id=?1 AND workspace_id=?2
 RETURNING head_seq,head_ts;
 
--- UPDATE quorate_ws_workspaces (rqlite)
+-- UPDATE quorate_ws_workspaces
 UPDATE quorate_ws_workspaces
 SET token=NULL
 WHERE tenant_id=?1
@@ -2191,6 +2275,9 @@ WHERE tenant_id=?1
         (SELECT e.token||CAST(e.ts AS TEXT) FROM quorate_ws_events e WHERE e.tenant_id=?1 AND e.workspace_id=?2 AND e.seq=?5),''
       )<>?6
   );
+
+-- UPDATE quorate_ws_workspaces
+UPDATE quorate_ws_workspaces SET hold=?3,hold_us=?4,revision=revision+1 WHERE tenant_id=?1 AND workspace_id=?2 AND hold IN ('',?5);
 
 -- UPDATE quorate_ws_workspaces (rqlite)
 UPDATE quorate_ws_workspaces

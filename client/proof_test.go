@@ -208,14 +208,14 @@ func TestReadsWhileAllDisksAreFull(t *testing.T) {
 	})
 }
 
-// openBehindProxy opens an engine that reaches the nodes only through a proxy, which sends each request to the next node.
-func openBehindProxy(t *testing.T, c *rqlited.Cluster, opts ...client.Option) *client.Engine {
+// openBehindProxy opens an engine that reaches the nodes only through a proxy, which sends each request to the next of nodes.
+func openBehindProxy(t *testing.T, c *rqlited.Cluster, nodes []int, opts ...client.Option) *client.Engine {
 	t.Helper()
 	var turn atomic.Int64
 	transport := &http.Transport{DialContext: testkit.DialOnly(t, c.URLs()...)}
 	t.Cleanup(transport.CloseIdleConnections)
 	front := httptest.NewServer(&httputil.ReverseProxy{Transport: transport, ErrorLog: log.New(io.Discard, "", 0), Rewrite: func(r *httputil.ProxyRequest) {
-		r.Out.URL.Scheme, r.Out.URL.Host = "http", hostOf(c, int(turn.Add(1)%3))
+		r.Out.URL.Scheme, r.Out.URL.Host = "http", hostOf(c, nodes[int(turn.Add(1))%len(nodes)])
 	}})
 	t.Cleanup(front.Close)
 	e, err := client.Open(t.Context(), []string{front.URL}, append(opts, client.WithDialContext(testkit.NewDialer(t, front.URL).DialContext))...)
@@ -230,7 +230,7 @@ var endless = []engine.Statement{{SQL: `WITH RECURSIVE r(i) AS (SELECT 1 UNION A
 
 func TestRealClusterCancelsAnEndlessQueryInTheLog(t *testing.T) {
 	c, _ := realCluster(t)
-	e := openBehindProxy(t, c, client.WithAttemptTimeout(4*time.Second))
+	e := openBehindProxy(t, c, []int{0, 1, 2}, client.WithAttemptTimeout(4*time.Second))
 	ctx := within(t, time.Minute)
 	if _, err := e.Query(ctx, engine.Linearizable, endless); err == nil || !strings.Contains(err.Error(), "query timeout") {
 		t.Errorf("got %v, want the node to cancel the query", err)
@@ -292,7 +292,7 @@ func TestRealPausesCauseNoStaleRead(t *testing.T) {
 	}{
 		"query":          {ctx, direct},
 		"load":           {enginectx.Brief.Mark(ctx), direct},
-		"behind a proxy": {ctx, openBehindProxy(t, c)},
+		"behind a proxy": {ctx, openBehindProxy(t, c, []int{0, 1, 2})},
 		"poll":           {enginectx.Poll.Mark(ctx), openDirect()},
 	}
 	var mu sync.Mutex

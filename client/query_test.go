@@ -179,7 +179,9 @@ func TestQueriesOnRealCluster(t *testing.T) {
 	compareQueries(t, e)
 	t.Run("in the log", func(t *testing.T) {
 		c, _ := realCluster(t)
-		compareQueries(t, openBehindProxy(t, c))
+		leader, err := c.Leader(t.Context())
+		check(t, err)
+		compareQueries(t, openBehindProxy(t, c, []int{leader})) // A follower cannot forward text that is not UTF-8.
 	})
 }
 

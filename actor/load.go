@@ -25,7 +25,11 @@ func newLoads(st *store.Store, o *options) (*readQueue[*store.Read], error) {
 		}
 		st.FetchEach(ctx, reads, report)
 	}
-	return newReadQueue(o, db, readConfig[*store.Read]{maxBatch: o.maxBatch, inFlight: inFlight, fetch: fetch})
+	q, err := newReadQueue(o, db, readConfig[*store.Read]{maxBatch: o.maxBatch, inFlight: inFlight, fetch: fetch})
+	if err == nil && db.readsEagerly && nature.IsReplicated(db.traits) {
+		q.internals.Stagger()
+	}
+	return q, err
 }
 
 // submitLoad queues a load for r; err is the error of its preparation.

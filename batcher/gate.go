@@ -32,7 +32,7 @@ const (
 // hasFullBatch reports whether a class has queued a full batch.
 func (b *Batcher[T]) hasFullBatch(class int) bool {
 	c := &b.classes[class]
-	return c.queue.len >= c.maxItems || c.queue.bytes >= b.cfg.MaxBytes
+	return c.queue.len >= b.fullBatch(class) || c.queue.bytes >= b.cfg.MaxBytes
 }
 
 // shouldSend reports whether a class should send a batch now. If only time has to pass for that, it sets a timer.

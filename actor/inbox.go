@@ -32,7 +32,7 @@ func (s *Store) Send(ctx context.Context, sends ...store.Send) *DoneFuture {
 }
 
 // SendOnce is like [Store.Send], but ignores the event if its execution has recently accepted another event
-// with the same key. See [store.Store.PrepareSendOnce].
+// of the same kind with the same key. See [store.Store.PrepareSendOnce].
 func (s *Store) SendOnce(ctx context.Context, key string, e store.Send) *DoneFuture {
 	w, err := s.st.PrepareSendOnce(key, e)
 	return s.sendTo(ctx, e.ExecutionID, false /* joins */, w, err)

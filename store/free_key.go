@@ -7,6 +7,7 @@ import (
 	"github.com/quorate/quorate/internal/base/clock"
 	"github.com/quorate/quorate/internal/base/failure"
 	"github.com/quorate/quorate/internal/sql/plan"
+	"github.com/quorate/quorate/internal/sql/query"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -14,10 +15,12 @@ import (
 // reply is there with this very data, so several processes may do it at once.
 func (b bridge) FreeKey(ctx context.Context, key string, call *Send, callID, reply string) (err error) {
 	const theReply = `quorate_replies WHERE execution_id=?1 AND call_id=?2 AND data=?3`
-	token, other := plan.OnceTokens(clock.Now(b.s.eng), onceKey(call, key))
-	args := []engine.Value{engine.Text(call.ExecutionID), engine.Text(callID), engine.Text(reply), engine.Text(token), engine.Text(other)}
+	now, digest := clock.Now(b.s.eng), plan.KeyOfSend(call.DefinitionID, call.ExecutionID, key)
+	token, other := plan.OnceTokens(now, digest)
+	ofKind, otherOfKind := plan.KindTokens(now, call.ExecutionID, digest, call.Event.Kind)
+	args := query.Args(engine.Text, call.ExecutionID, callID, reply, token, other, ofKind, otherOfKind)
 	stmts := []engine.Statement{
-		{Name: "free key", SQL: `DELETE FROM quorate_sent WHERE EXISTS(SELECT 1 FROM ` + theReply + `) AND token IN (?4,?5)`, Args: args},
+		{Name: "free key", SQL: `DELETE FROM quorate_sent WHERE EXISTS(SELECT 1 FROM ` + theReply + `) AND token IN (?4,?5,?6,?7)`, Args: args},
 		{Name: "free key", SQL: `DELETE FROM ` + theReply, Args: args[:3]},
 	}
 	// The limit is for the call, so all attempts share it.

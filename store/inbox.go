@@ -3,8 +3,6 @@ package store
 import (
 	"cmp"
 	"context"
-	"crypto/sha256"
-	"encoding/hex"
 	"fmt"
 	"maps"
 	"slices"
@@ -259,23 +257,22 @@ func (s *Store) PrepareSend(sends ...Send) (*Write, error) {
 	return &all.w, nil
 }
 
-// PrepareSendOnce is like [Store.PrepareSend], with a deduplication key. If an event with the same
-// key was sent to the same execution within the last 24 hours, the write succeeds without effect.
-// [Store.Delete] clears an execution's keys.
+// PrepareSendOnce is like [Store.PrepareSend], with a deduplication key. If an event of the same kind
+// and with the same key was sent to the same execution within the last 24 hours, the write succeeds
+// without effect. [Store.Delete] clears an execution's keys.
 func (s *Store) PrepareSendOnce(key string, e Send) (*Write, error) {
+	var request []string
+	if _, err := e.Event.Meta.Get(plan.RequestKey, &request); err != nil {
+		return nil, &InvalidError{Field: "Event.Meta", Reason: "has the reserved key " + plan.RequestKey}
+	}
+	e.Event.Meta.Delete(plan.RequestKey)
 	w, err := s.PrepareSend(e)
 	if err != nil {
 		return nil, err
 	}
-	key = onceKey(&e, key)
-	w.encoded.Token, w.encoded.SecondToken = plan.OnceTokens(clock.Now(s.eng), key)
-	w.encoded.ID = "~" + key // two of them never share a transaction
+	w.encoded.Request = request
+	w.encoded.ID = "~" + w.encoded.SetKey(clock.Now(s.eng), e.Event.Kind, key) // two of them never share a transaction
 	return w, nil
-}
-
-func onceKey(e *Send, key string) string {
-	sum := sha256.Sum256(fmt.Appendf(nil, "%q/%q/%s", e.DefinitionID, e.ExecutionID, key))
-	return hex.EncodeToString(sum[:16])
 }
 
 // Sent returns the events that w added to the inbox. Call it after [Store.Apply] has reported

@@ -15,7 +15,7 @@ import (
 )
 
 // SendTx adds an event to the inbox within tx, your own transaction on the store's SQLite or
-// PostgreSQL database. If key is not empty, and an event with that key was sent to the same
+// PostgreSQL database. If key is not empty, and an event of the same kind with that key was sent to the same
 // execution in the last 24 hours, SendTx succeeds without adding the event. Older keys are deleted
 // when the store sends events in its own transactions.
 //
@@ -75,7 +75,7 @@ func (s *Store) sendTx(ctx context.Context, tx engine.Execer, key string, sends 
 		return err
 	}
 	for _, st := range stmts {
-		if _, err := tx.ExecContext(ctx, st.SQL, driverArgs(st)...); err != nil {
+		if err := sendIn(ctx, tx, st); err != nil {
 			if len(sends) > 1 {
 				return fmt.Errorf("send %d events in a transaction: %w", len(sends), explainDeadlock(err))
 			}
@@ -84,6 +84,19 @@ func (s *Store) sendTx(ctx context.Context, tx engine.Execer, key string, sends 
 	}
 	s.sentWithin(ctx, tx)
 	return nil
+}
+
+// sendIn runs a statement that sends events, and runs it again if [plan.SendWithin] asks for that.
+func sendIn(ctx context.Context, tx engine.Execer, st engine.Statement) error {
+	result, err := tx.ExecContext(ctx, st.SQL, driverArgs(st)...)
+	if err != nil || st.Rows == 0 {
+		return err
+	}
+	if stored, err := result.RowsAffected(); err == nil && stored == int64(st.Rows) {
+		return nil
+	}
+	_, err = tx.ExecContext(ctx, st.SQL, driverArgs(st)...)
+	return err
 }
 
 // driverArgs returns the arguments of a statement for the application's driver.
@@ -126,10 +139,16 @@ func isDeadlock(err error) bool {
 // the store's engine. Running them again within 24 hours has no effect, even if key is empty.
 func (s *Store) SendStatements(ctx context.Context, key string, e Send) ([]engine.Statement, error) {
 	stmts, err := s.sendWithin(cmp.Or(key, ids.Random()), []Send{e}, "?")
-	if n, ok := s.eng.(engine.Notifier); ok && err == nil {
+	if err != nil {
+		return nil, err
+	}
+	if key != "" && s.traits.Dialect == engine.PostgreSQL {
+		stmts = append(stmts, stmts[0]) // The first may only wait for another sender of the key.
+	}
+	if n, ok := s.eng.(engine.Notifier); ok {
 		stmts = append(stmts, n.Notification(InboxChannel))
 	}
-	return stmts, err
+	return stmts, nil
 }
 
 func (s *Store) sendWithin(key string, sends []Send, mark string) (stmts []engine.Statement, _ error) {
@@ -145,7 +164,7 @@ func (s *Store) sendWithin(key string, sends []Send, mark string) (stmts []engin
 	for i := range rows {
 		w := &plan.Write{Kind: plan.KindSend, Plain: &plan.Plain{Sends: rows[i : i+1]}}
 		if key != "" {
-			w.Token, w.SecondToken = plan.OnceTokens(now, onceKey(&sends[i], key))
+			w.SetKey(now, sends[i].Event.Kind, key)
 		}
 		writes[i] = w
 	}

@@ -63,9 +63,9 @@ const StatusQueued store.Status = record.StatusQueued
 // # What a failed run keeps
 //
 // When a failed workflow run is retried or restarted, it receives the messages that it had not read, including those
-// that arrived after it failed. A failed run buffers up to 1,024 further messages, with a total of 1 MiB. Messages
-// beyond that are parked. With [WithStraysParked], all messages that arrive after the failure are parked. A failed
-// child run buffers no messages.
+// that arrived after it failed. Until then they are parked as strays, and you can discard those that the run should
+// not get. With [WithStraysDropped], the run buffers them instead: up to 1,024 further messages, with a total of 1 MiB.
+// Messages beyond that are parked. A failed child run buffers no messages.
 //
 // A run that is retried with ActionMend keeps its children and the messages that it has already read. ActionRestart
 // drops those messages, and removes the run's labels and displayed status. If the workflow gave explicit ids to

@@ -14,6 +14,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/executor/invoke"
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/actor/fleet/internal/format/runlog"
+	"github.com/quorate/quorate/actor/fleet/internal/process"
 	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/internal/base/ids"
 	"github.com/quorate/quorate/internal/base/retry"
@@ -53,9 +54,10 @@ func errInHandler(ctx context.Context) error {
 // job's result. The future resolves once the reply is durable. To start a job without waiting for its result,
 // use [Method.Enqueue].
 //
-// Calls with the same [Once] key get the same reply, in any process, for 24 hours after the first call. The
-// exceptions are a workflow's "too_early" and "too_late" rejections, after which a repeated call is evaluated
-// again. Without Once, a reply is stored for 10 minutes. [Fleet.Inspect] lists up to ten stored replies.
+// Calls with the same [Once] key get the same reply, in any process, for 24 hours after the first call, or after
+// the reply if that has taken more than a day. The exceptions are a workflow's "too_early" and "too_late"
+// rejections, after which a repeated call is evaluated again. Without Once, a reply is stored for 10 minutes.
+// [Fleet.Inspect] lists up to ten stored replies.
 //
 // If the handler runs in another process, the caller polls for the reply. The polling interval is a quarter of the
 // time that the call has taken so far, but at least 2 ms and at most 500 ms. If only one call is waiting and recent
@@ -73,7 +75,7 @@ func errInHandler(ctx context.Context) error {
 //
 // Errors that match ErrParked or ErrNoReply also match store.ErrOutcomeUnknown. After ErrParked, you can still get
 // the reply: when the event has been retried, repeat the call with the same Once key. [Method.Send] stores no reply,
-// so a Call that reuses the Once key of a Send fails with ErrNoReply.
+// so a Call that reuses the Once key of a Send of the same kind fails with ErrNoReply.
 func (m *Method[In, Out]) Call(ctx context.Context, id string, in In, opts ...SendOption) *CallFuture[Out] {
 	future := new(CallFuture[Out])
 	_, expectsNothing := any((*Out)(nil)).(*struct{})
@@ -101,6 +103,7 @@ func (a *address) call(ctx context.Context, pending *pendingCall, id string, in 
 	}
 	if s.once != "" {
 		c.Event, c.Repeat = s.Event.ID, f.repetition(ctx, s, c)
+		c.MayBeRefused = process.RequestIn(ctx) != nil
 	}
 	local := s.once == "" && d != nil && d.worker.Owns(id) // a repetition's reply may be stored already
 	var sent *actor.DoneFuture

@@ -93,7 +93,7 @@ func (f *Fleet) Parked(ctx context.Context, after int64, limit int) ([]store.Inb
 // replayed together keep their order, and follow any that were replayed earlier. An event that is waiting for its
 // next attempt is tried immediately.
 //
-// An execution that [WithHalt] has suspended continues by itself once the event succeeds, so you need not call
+// An execution that the event has halted (see [WithHalt]) continues by itself once the event succeeds, so you need not call
 // [Fleet.Resume].
 //
 // Replay drops some events with a warning instead of retrying them: cancelled events, and the timers and

@@ -213,6 +213,9 @@ func TestCancelOfWhatIsNotThere(t *testing.T) {
 					if x := f.Execution(id); x.Status != store.StatusCancelled {
 						t.Errorf("%s was cancelled before its first event was handled, and is %s", id, x.Status)
 					}
+					if left := f.Waiting(id); len(left) != 1 || !left[0].Parked {
+						t.Errorf("the event of %s is not parked: %+v", id, left)
+					}
 				}
 			})
 		})

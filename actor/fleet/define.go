@@ -173,7 +173,7 @@ func (f *Fleet) newDefinition(name string, o options) *definition {
 		NewExecutor: d.handlers.NewExecutor, Lead: func(ctx context.Context) { f.cleanUp(ctx, d) },
 	}
 	d.handlers = handlers.Definition{
-		Rules:  lifecycle.Rules{Name: name, Reuse: o.reuse, Job: o.job, Halt: o.halt, ParkStrays: o.parkStrays, CreatedBy: o.createdBy, Knows: d.worker.HasHandler},
+		Rules:  lifecycle.Rules{Name: name, Reuse: o.reuse, Job: o.job, Halt: o.halt, DropStrays: o.dropStrays, CreatedBy: o.createdBy, Knows: d.worker.HasHandler},
 		Policy: o.policy(), Priority: o.priority, Periodic: o.periodic, Trace: o.trace, Payloads: o.payloads,
 		Handlers: make(map[string]*handlers.Handler), AroundSteps: o.aroundSteps(),
 		OwnTransaction: o.ownTransaction,

@@ -110,8 +110,8 @@
 //
 // If a job or handler returns an error or panics, it is retried with exponential backoff. Later events of the
 // same execution wait in the meantime, and other executions are not affected. After 25 attempts, which take
-// about an hour, the event is parked as a dead letter. The execution's later events are then handled, unless
-// the definition uses [WithHalt].
+// about an hour, the event is parked as a dead letter. If it is the event of a handler, its execution halts until you
+// retry it, so that later events cannot overtake it (see [WithHalt]).
 //
 //   - [WithMaxAttempts], [WithRetryPause], [WithBackoff] and [WithTimeout] set the retry policy.
 //   - [Permanent] skips the remaining attempts, and [Again] snoozes the work without using an attempt.

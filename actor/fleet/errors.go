@@ -18,7 +18,7 @@ var (
 	// process no longer owns the execution, the job was cancelled, or the execution was terminated.
 	ErrStopped = fault.ErrStopped
 	// ErrStray is the error of an event that cannot be delivered, because its execution has finished or does not
-	// exist. See [WithStraysParked].
+	// exist. See [WithStraysDropped].
 	ErrStray = record.ErrStray
 	// ErrNotRunning is returned by [Fleet.Ready] when [Fleet.Run] is not running or is shutting down.
 	ErrNotRunning = errors.New("fleet: this process does not run the fleet")

@@ -77,8 +77,8 @@ func TestOnce(t *testing.T) {
 func TestStrays(t *testing.T) {
 	on(t, func(t *testing.T, source engine.Source) {
 		f := open(t, source)
-		for _, opts := range [][]fleet.Option{{fleet.WithCreatedBy("item")}, {fleet.WithCreatedBy("item"), fleet.WithStraysParked()}} {
-			d := fleet.Define[order](f, []string{"dropped", "parked"}[len(opts)-1], opts...)
+		for _, opts := range [][]fleet.Option{{fleet.WithCreatedBy("item")}, {fleet.WithCreatedBy("item"), fleet.WithStraysDropped()}} {
+			d := fleet.Define[order](f, []string{"parked", "dropped"}[len(opts)-1], opts...)
 			fleet.On(d, "item", add)
 			fleet.On(d, "end", func(_ context.Context, s *fleet.Step[order], _ struct{}) error { s.Finish("end"); return nil })
 		}

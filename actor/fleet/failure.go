@@ -41,7 +41,7 @@ func (f Failure) Error() string { return f.Reason }
 // the event's own handler, and the execution's later events wait until it has finished.
 //
 // The failure handler runs whether the last attempt ended with an error, a panic, a timeout or a commit that
-// the database rejected. It does not run for undeliverable events (see [WithStraysParked]), unreadable rows
+// the database rejected. It does not run for undeliverable events (see [WithStraysDropped]), unreadable rows
 // or published messages, or after the execution has ended.
 //
 // The event is marked as failed before the failure handler starts. After a crash, the failure handler therefore runs

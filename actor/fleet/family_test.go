@@ -128,6 +128,7 @@ func TestDiscardedEndOfAChildCounts(t *testing.T) {
 		f.Send("parcel", spawnChildren(f, "deaf", spawnRequest{"parcel", 2, false})[0], "end", nil)
 		_, parked := eventsFor(t, f.Fleet, "deaf")
 		must(t, f.Discard(t.Context(), parked...))
+		must(t, f.Resume(t.Context(), "deaf"))
 		f.Send("order", "deaf", "list", nil)
 		if s := fleettest.State[brood](f, "deaf"); len(parked) != 1 || s.Running != 1 {
 			t.Errorf("after discarding %v: %+v", parked, s)
@@ -238,7 +239,8 @@ const manyChildren = 130
 func TestChildrenMoveToRows(t *testing.T) {
 	fleets(t, func(t *testing.T, f *fleettest.Fleet) {
 		defineFamily(f.Fleet)
-		f.Send("parcel", spawnChildren(f, "a", spawnRequest{"parcel", 3, false})[1], "end", nil)
+		second := spawnChildren(f, "a", spawnRequest{"parcel", 3, false})[1]
+		f.Send("parcel", second, "end", nil)
 		if n := f.Execution("a").Children.Len(); n != 3 {
 			t.Errorf("%d of 3 children are in the JSON", n)
 		}
@@ -251,6 +253,8 @@ func TestChildrenMoveToRows(t *testing.T) {
 			f.Send("parcel", children[i], "end", nil)
 			want[i] += "sent"
 		}
+		// Its repeated end is a stray.
+		f.Waiting(second)
 		f.Send("order", "a", "child:parcel", fleet.Child{ID: children[70], Definition: "parcel", Finished: true}) // a repetition
 		f.Send("order", "a", "list", nil)
 		if s := fleettest.State[brood](f, "a"); !slices.Equal(s.Listed, want) || len(s.Heard) != 3 || s.Running != manyChildren-3 {

@@ -43,6 +43,7 @@ type Fleet struct {
 	nudged  atomic.Int64 // the minute of the last nudge
 
 	sweeper cleanup.Sweeper
+	keys    keyKeeper
 
 	mu          sync.Mutex
 	definitions map[string]*definition
@@ -178,13 +179,23 @@ func At(t time.Time) SendOption { return func(s *sending) { s.At = record.DueAt(
 // only while a job is unfinished, use [For] instead.
 //
 // With [Method.Enqueue], the key is scoped to the definition and the prefix of [Under]. With Send and Call,
-// it is scoped to the execution's id. Only the key is compared, so the payload of a repeated request is
-// ignored. An empty key disables deduplication, so you can pass an optional header unchecked.
+// it is scoped to the execution's id and the event's kind, so "paid" and "refunded" can both have the payment's
+// number. Only the key is compared, so the payload of a repeated request is ignored. An empty key disables
+// deduplication, so you can pass an optional header unchecked.
 //
-// A key expires between 24 and 60 hours after its last use, even if its job or run has not finished. Each
-// repeated request counts as a use, so a key that is sent every day never expires. To run something once a
-// day, include the date in the key. These times are not configurable. Deleting the execution releases its
-// keys immediately, but removal by [WithRetention] does not.
+// A key lasts while its work is unfinished: while its job or event is scheduled, waiting or parked, and while the
+// workflow run to which it was sent has not ended. It expires between 24 and 60 hours after that, or after its last
+// use if that is later. Each repeated request counts as a use, so a key that is sent every day never expires. To run
+// something once a day, include the date in the key. These times are not configurable. Deleting the execution
+// releases its keys immediately, but removal by [WithRetention] does not.
+//
+// # Rare cases
+//
+//   - Workers renew the keys of unfinished work, every 30 hours. If no process calls [Fleet.Run] for more than a day, a
+//     key can expire early. A worker revives it when it starts, unless another process has removed it by then.
+//   - A run holds up to 1,000 keys of messages. Any others expire as if the run had ended.
+//   - A key that the SQL function quorate_send has used holds for all kinds of events. It is renewed only for a start
+//     or a run.
 func Once(key string) SendOption { return func(s *sending) { s.once = key } }
 
 // Unique merges the waiting requests for one [Job] id, so that the job runs once for all of them. The job runs with
@@ -250,7 +261,7 @@ func (f *Fleet) send(ctx context.Context, s *sending, err error) *actor.DoneFutu
 		to = to.Try()
 	}
 	if s.once != "" {
-		return to.SendOnce(ctx, s.once, s.Send)
+		return to.SendOnce(ctx, s.once, s.withKey(ctx))
 	}
 	return to.Send(ctx, s.Send)
 }

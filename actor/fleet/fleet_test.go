@@ -179,6 +179,13 @@ func TestPoisonIsParked(t *testing.T) {
 		send(t, f, "a", "bad", map[string]string{"N": "no number"})
 		send(t, f, "a", "good", nil)
 		run(t, f)
+		for _, kind := range []string{"poison", "panic"} {
+			until(t, kind+" has halted the order", func() bool {
+				parked, err := f.Parked(t.Context(), 0, 0)
+				return err == nil && len(parked) > 0 && parked[len(parked)-1].Event.Kind == kind
+			})
+			surely(t, func() error { return f.Resume(t.Context(), "a") })
+		}
 		until(t, "the good event is handled", func() bool { _, o := load(t, f, "a"); return o.Paid })
 		if tries.Load() != 3 || panics.Load() != 2 { // which the handler sets for itself
 			t.Errorf("%d and %d tries, want 3 and 2", tries.Load(), panics.Load())

@@ -227,7 +227,7 @@ func TestFirstEventNeverRunsAfterTheCleanup(t *testing.T) {
 		send(t, f, "goes on", "reserve", nil)
 		_, err := f.Send(t.Context(), "order", "later", "reserve", nil, fleet.At(time.Now().Add(time.Hour))).Await(t.Context())
 		must(t, err)
-		want := map[string]string{"ends": "released release", "goes on": "running reserve release", "later": "cancelled release +reserve"}
+		want := map[string]string{"ends": "released release !reserve", "goes on": "running reserve release", "later": "cancelled release +reserve"}
 		for id := range want {
 			cancel(t, f, id)
 		}
@@ -284,7 +284,7 @@ func (w *noteWriter) counted(text string) (lines, sum int) {
 func TestLostEventsAreCounted(t *testing.T) {
 	var log noteWriter
 	fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {
-		handling(func(_ context.Context, s *fleet.Step[order]) error { s.Finish("done"); return nil })(f.Fleet)
+		handling(func(_ context.Context, s *fleet.Step[order]) error { s.Finish("done"); return nil }, fleet.WithStraysDropped())(f.Fleet)
 		f.Fleet.Send(t.Context(), "order", "a", "go", "no object")
 		f.Fleet.Send(t.Context(), "order", "quorate/fleet", "go", nil)
 		for range 11 {
@@ -465,7 +465,7 @@ func TestRemovedParentStaysAway(t *testing.T) {
 // finished, nor one of another definition, nor brings one into being.
 func TestStraysHaltNothing(t *testing.T) {
 	fleets(t, func(t *testing.T, f *fleettest.Fleet) {
-		orders := fleet.Define[order](f.Fleet, "order", fleet.WithHalt(), fleet.WithStraysParked(), fleet.WithCreatedBy("end"))
+		orders := fleet.Define[order](f.Fleet, "order", fleet.WithHalt(), fleet.WithCreatedBy("end"))
 		for _, kind := range []string{"order:item", "end"} {
 			fleet.On(orders, kind, func(_ context.Context, s *fleet.Step[order], _ struct{}) error { s.Finish("end"); return nil })
 		}

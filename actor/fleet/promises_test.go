@@ -305,7 +305,7 @@ func TestChildOfAHandlerThatFails(t *testing.T) {
 // Cancelling does not wait behind a backlog, whichever process has the execution.
 func TestCancelPassesABacklog(t *testing.T) {
 	fleets(t, func(t *testing.T, f *fleettest.Fleet) {
-		define := handling(func(context.Context, *fleet.Step[order]) error { time.Sleep(time.Second); return nil })
+		define := handling(func(context.Context, *fleet.Step[order]) error { time.Sleep(time.Second); return nil }, fleet.WithStraysDropped())
 		define(f.Fleet)
 		f.Wait()
 		defer process(t, f.Store(), define)()

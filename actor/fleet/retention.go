@@ -20,6 +20,9 @@ import (
 // period for those that failed. Zero, the default, keeps them forever. Each job in an id's history expires
 // based on its own end time (see [WithHistory]). A parked job has not finished, so it is never removed.
 //
+// A parked stray (see [WithStraysDropped]) expires once it has been parked for the longer of the two periods. It is kept
+// forever if either of them is zero.
+//
 // Pass WithRetention to [Job], [Define] or flow.Define. Passed to [Open] or [New], it sets the default for all
 // definitions except those of [Periodic]. To exempt a definition from that default, for example so that its ids
 // cannot be used again, give it WithRetention(0, 0).
@@ -136,6 +139,14 @@ func (f *Fleet) cleanUp(ctx context.Context, d *definition) {
 			})
 		})
 	}
+	if d.keepDone > 0 && d.keepFailed > 0 && !d.job {
+		strays := cleanup.DeadLetters{Definition: d.name, Reason: ErrStray.Error(), Keep: max(d.keepDone, d.keepFailed)}
+		tasks.Go(func() {
+			strays.Run(ctx, f.tables(), func(err error) {
+				f.options.log.Warn("fleet: expired strays cannot be removed", "definition", d.name, "error", err)
+			})
+		})
+	}
 	tasks.Go(func() {
 		// It stays silent, since retention reports the same trouble with the same table.
 		for cleanup.NoteKind(ctx, f.tables(), d.name, cleanup.Kind{IsJob: d.job, History: d.history, Unrecorded: d.unrecorded}) != nil {
@@ -144,5 +155,9 @@ func (f *Fleet) cleanUp(ctx context.Context, d *definition) {
 			}
 		}
 	})
-	f.sweeper.Run(ctx, f.tables(), func(err error) { f.options.log.Warn("fleet: expired rows cannot be removed", "error", err) })
+	f.keepKeys(ctx, func() {
+		tasks.Go(func() {
+			f.sweeper.Run(ctx, f.tables(), func(err error) { f.options.log.Warn("fleet: expired rows cannot be removed", "error", err) })
+		})
+	})
 }

@@ -117,6 +117,7 @@ func (f *Fleet) SendTx(ctx context.Context, tx engine.Execer, definition, id, ki
 
 func (f *Fleet) sendTx(ctx context.Context, tx engine.Execer, once string, sends []store.Send) error {
 	for i := range sends {
+		holdKey(&sends[i], once)
 		f.process.AskForTransaction(&sends[i].Event)
 	}
 	if err := hidden.Of(f.store.Sync()).SendAllTx(ctx, tx, once, sends); err != nil {
@@ -138,6 +139,7 @@ func (f *Fleet) SendStatements(ctx context.Context, definition, id, kind string,
 	if err != nil {
 		return nil, err
 	}
+	holdKey(&s.Send, s.once)
 	f.process.AskForTransaction(&s.Event)
 	stmts, err := f.store.Sync().SendStatements(ctx, s.once, s.Send)
 	if err == nil && f.isNudgeDue() {

@@ -72,7 +72,7 @@ func (s step) Publish(target string, data any) { s.to.Publish(target, data) }
 func (s step) Label(name, value string) { s.to.Label(name, value) }
 
 // Finish ends the execution as done. outcome is your own word for how it ended, such as "paid". The
-// execution's children keep running. By default, later events for it are dropped (see [WithStraysParked]).
+// execution's children keep running. By default, later events for it are parked (see [WithStraysDropped]).
 // Its timers no longer fire, but remain listed until their due time.
 func (s step) Finish(outcome string) { s.to.End(store.StatusDone, outcome, "") }
 

@@ -83,7 +83,7 @@ var ErrGap = stream.ErrGap
 // end. Discarding an execution's first event after it has emitted entries causes ErrGap. Under package fleettest,
 // Follow gives up after a minute without an entry, unless ctx has a deadline.
 //
-// ErrParked means that the execution cannot continue until an operator acts: [WithHalt] has suspended it, its first
+// ErrParked means that the execution cannot continue until an operator acts: a parked event has halted it, its first
 // event is parked, or it is a workflow run waiting for a parked child. Once the operator has acted, you can call
 // Follow again with the last cursor.
 //

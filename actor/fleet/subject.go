@@ -43,8 +43,7 @@ import (
 //
 //   - If a run is cancelled or terminated before it begins, a process that has not defined the workflow may accept
 //     another enqueue for the same subject, until a worker has removed the first request. Unless the workflow has
-//     [WithReuse], no second run starts: the worker drops the new request and logs a warning, or parks it with
-//     [WithStraysParked].
+//     [WithReuse], no second run starts: the worker drops the new request and logs a warning.
 //   - While a cancelled run compensates, a replacement run that you enqueue for the same subject is not listed, and
 //     [Fleet.CancelJobs] skips the id. Use [Fleet.Cancel] to cancel the replacement.
 //   - Each enqueue scans the parked jobs of its subject, so it slows down if they pile up. Retry or delete them.

@@ -123,6 +123,9 @@ func TestMetrics(t *testing.T) {
 		f.Send("publisher:mail", "o-1", "mail 17", nil) // as another service may write it
 		f.Send("order", "o-1", "paid", nil)
 		time.Sleep(time.Minute)
+		if err := f.Resume(t.Context(), "o-1"); err != nil {
+			t.Fatal(err)
+		}
 		f.Waiting("o-1") // its failure has been seen
 		got := w.metrics(t)
 		for name, want := range map[string]float64{

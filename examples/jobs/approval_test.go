@@ -19,5 +19,8 @@ func TestApprovalOrTimeout(t *testing.T) {
 				t.Errorf("a decision after %v: %q", delay, got)
 			}
 		}
+		if late := f.Waiting("expense/expired"); len(late) != 1 || !late[0].Parked {
+			t.Errorf("the late decision is not parked: %v", late)
+		}
 	})
 }

@@ -52,8 +52,8 @@ var inboxCases = []storeCase{
 		e.saveForeign("x", `"status":"RUNNING"`)
 		e.must(e.st.Delete(e.ctx, e.load("x")))
 		e.inbox(store.InboxQuery{}, 2)
-		if n := e.count("quorate_sent"); n != 4 {
-			e.Errorf("%d tokens are left, want the 3 of y and that of the deletion", n)
+		if n := e.count("quorate_sent"); n != 6 {
+			e.Errorf("%d tokens are left, want the 5 of y and that of the deletion", n)
 		}
 		sendAll()
 		sendAll()

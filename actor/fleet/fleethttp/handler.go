@@ -57,8 +57,10 @@ type Config struct {
 //
 // # Repeated requests
 //
-// An Idempotency-Key may be up to 1,024 bytes long. Only the key is compared, so a request for the same execution with
-// the same key counts as a repetition even if its body differs.
+// An Idempotency-Key may be up to 1,024 bytes long, and is scoped to the execution and the method. A request with a used key
+// is a repetition if it has the same body as the first, or one that decodes to the same payload. Any other request is refused
+// with the status 422 and the code "key_reused". If the key was used only with [fleet.Once] or from SQL, there is no first body,
+// and the request counts as a repetition.
 //
 // A repeated call gets the first call's reply, with two exceptions. If a workflow rejected the call as "too_early" or
 // "too_late", the repeated call is evaluated again. If a failed job or run has since been mended or restarted, the

@@ -8,6 +8,7 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/internal/base/errortext"
+	"github.com/quorate/quorate/internal/sql/plan"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -57,6 +58,9 @@ func problemOf(err error) problem {
 			p.Outcome = outcomes[engine.Applied]
 		}
 		return p
+	}
+	if errors.Is(err, plan.ErrOtherRequest) {
+		return problem{Status: http.StatusUnprocessableEntity, Detail: "the Idempotency-Key was used for a request with another body", Code: "key_reused", Outcome: notApplied}
 	}
 	if invalid, ok := errors.AsType[*store.InvalidError](err); ok {
 		if invalid.TooLarge {

@@ -26,7 +26,7 @@ type Route struct {
 // stored durably.
 func Send[In, Out any](path, id string, m *fleet.Method[In, Out]) Route {
 	return Route{http.MethodPost, path, id, http.StatusAccepted, func(ctx context.Context, r request) (any, error) {
-		in, opts, err := eventOf[In](r)
+		ctx, in, opts, err := eventOf[In](ctx, r)
 		if err != nil {
 			return nil, err
 		}
@@ -38,7 +38,7 @@ func Send[In, Out any](path, id string, m *fleet.Method[In, Out]) Route {
 // Call returns a POST route that calls m with the request's body. It responds with 200 and the method's reply.
 func Call[In, Out any](path, id string, m *fleet.Method[In, Out]) Route {
 	return Route{http.MethodPost, path, id, http.StatusOK, func(ctx context.Context, r request) (any, error) {
-		in, opts, err := eventOf[In](r)
+		ctx, in, opts, err := eventOf[In](ctx, r)
 		if err != nil {
 			return nil, err
 		}

@@ -168,7 +168,7 @@ func TestDeadlineFromNowHoldsAfterAnOutage(t *testing.T) {
 					bids += bid
 					_, _ = flow.Do(r, "record", new(service).do)
 				}
-			}, flow.WithVersion(1))
+			}, flow.WithVersion(1), fleet.WithStraysDropped())
 			startRun(t, w, "x", "")
 			f.Wait()
 			must(t, f.Pause(ctx, "w"))

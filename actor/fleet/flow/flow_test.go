@@ -416,7 +416,7 @@ func TestFlowFirstAndTimeouts(t *testing.T) {
 // What counts is when a message was sent, not when a process gets to it.
 func TestFlowTimeoutAfterAnOutage(t *testing.T) {
 	fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {
-		w := flow.Define(f.Fleet, "w", func(r *flow.Run, _ string) (string, error) { return flow.Receive(r, note, time.Hour) })
+		w := flow.Define(f.Fleet, "w", func(r *flow.Run, _ string) (string, error) { return flow.Receive(r, note, time.Hour) }, fleet.WithStraysDropped())
 		for _, id := range []string{"punctual", "late"} {
 			startRun(t, w, id, "")
 			f.Wait()

@@ -3,6 +3,7 @@ package flow
 import (
 	"cmp"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"slices"
 
@@ -115,15 +116,17 @@ func (m *machine) messageFor(o *operation) *runlog.Entry {
 	return nil
 }
 
-// strayUnread gives up the messages that a run has not received by its end. They stay in the journal, where a
-// retry of the run finds them.
+var errNotReceived = errors.New("the run has ended without receiving the message, which is parked")
+
+// strayUnread gives up the messages that a run has not received by its end. Each is either parked, or stays open in the
+// journal, so that a retry of the run receives it once.
 func (m *machine) strayUnread() error {
 	if m.log.countUnread() == 0 {
 		return nil
 	}
 	for _, e := range m.log.entries {
 		if e.Kind == runlog.Message && e.Open() && m.turn.Inbox.Stray(e) {
-			m.log.changedBytes += len(e.Value)
+			m.log.fail(e, runlog.NewError(errNotReceived))
 			if err := m.saveIfLarge(); err != nil {
 				return err
 			}

@@ -44,7 +44,7 @@ func receiving(n int) func(*flow.Run, string) (string, error) {
 func TestUnreadMessagesAreStrays(t *testing.T) {
 	testkit.Slow(t)
 	for _, end := range []string{"done", "failed", "cancelled", "terminated"} {
-		for _, opt := range []fleet.Option{nil, fleet.WithStraysParked()} {
+		for _, opt := range []fleet.Option{fleet.WithStraysDropped(), nil} {
 			var log strings.Builder
 			fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {
 				w := flow.Define(f.Fleet, "w", func(r *flow.Run, in string) (string, error) {
@@ -69,11 +69,11 @@ func TestUnreadMessagesAreStrays(t *testing.T) {
 				}
 				f.Advance(2 * time.Minute)
 				f.Waiting("x")
-				if got, _ := parkedValues(t, f.Fleet); got != map[bool]string{true: `"a""b"`}[opt != nil] {
+				if got, _ := parkedValues(t, f.Fleet); got != map[bool]string{true: `"a""b"`}[opt == nil] {
 					t.Errorf("%s: parked are %s", end, got)
 				}
 			}, fleet.WithLogger(slog.New(slog.NewTextHandler(&log, nil))))
-			if n := strings.Count(log.String(), "kind=note count=1"); opt == nil && n != 2 {
+			if n := strings.Count(log.String(), "kind=note count=1"); opt != nil && n != 2 {
 				t.Errorf("%s: the log:\n%s", end, &log)
 			}
 		}
@@ -98,7 +98,9 @@ func TestMessagesBeforeTheStartAreDelivered(t *testing.T) {
 		for _, id := range []string{"same process", "another", "followed"} {
 			wantResult(t, w, id, "ab")
 		}
-		until(t, "an empty inbox", func() bool { return count(t, f, "quorate_inbox") == 0 })
+		until(t, "only the third message is left", func() bool {
+			return count(t, f, "quorate_inbox WHERE parked=1 AND execution_id='followed'") == 1 && count(t, f, "quorate_inbox") == 1
+		})
 	})
 }
 

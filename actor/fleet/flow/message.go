@@ -41,8 +41,8 @@ func (m Message[T]) check() error {
 // automatically, at the latest when it first waits for a message.
 //
 // A message is a stray if it arrives after its target run has ended, or if the run ends without receiving it. Strays
-// are dropped, unless the workflow has [fleet.WithStraysParked]. A failed run is the exception: it keeps such
-// messages, and receives them if it is retried or restarted.
+// are parked, unless the workflow has [fleet.WithStraysDropped]. A failed run receives such messages if it is retried
+// or restarted.
 //
 // A message that would exceed [WithJournalLimit] is parked, and so are later messages of the same name. Apply
 // [fleet.ActionMend] to the run once its journal has room.

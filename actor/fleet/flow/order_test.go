@@ -84,7 +84,7 @@ func TestMessageStopsALoopOfSteps(t *testing.T) {
 					return "stopped", err
 				}
 			}
-		}, fleet.WithStraysParked())
+		})
 		f.Wait()
 		startRun(t, w, "x", "")
 		time.Sleep(700 * time.Millisecond)
@@ -206,7 +206,7 @@ func TestEventsOfTheSameTimeKeepTheirOrder(t *testing.T) {
 			messages, _ := flow.First(r, "messages", flow.Expect(r, note), flow.Expect(r, abort))
 			children, err := flow.First(r, "children", a, b)
 			return fmt.Sprint(messages, children), err
-		})
+		}, fleet.WithStraysDropped())
 		startRun(t, w, "x", "")
 		f.Wait()
 		journal := journalOfRun(t, f.Fleet, "x")
@@ -219,7 +219,7 @@ func TestEventsOfTheSameTimeKeepTheirOrder(t *testing.T) {
 }
 
 func TestStartDuringTheLastStepJoins(t *testing.T) {
-	for _, opt := range []fleet.Option{fleet.WithReuse(), fleet.WithStraysParked()} {
+	for _, opt := range []fleet.Option{fleet.WithReuse(), nil} {
 		everywhere(t, func(t *testing.T, eng engine.Engine) {
 			var s service
 			f := open(t, eng)

@@ -239,7 +239,7 @@ func TestFlowUndoBehindAnAddedStepSeesLaterResults(t *testing.T) {
 			r.Undo("a", func(ctx context.Context, key string) error { return s.undo(ctx, key+"="+booking) })
 			booking, _ = flow.Do(r, "a", s.do)
 			return flow.Expect(r, note).Await()
-		}, fleet.WithMaxAttempts(1))
+		}, fleet.WithMaxAttempts(1), fleet.WithStraysDropped())
 		startRun(t, w, "x", "")
 		f.Wait()
 		deployed.Store(true)

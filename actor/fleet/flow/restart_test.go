@@ -98,7 +98,7 @@ func TestRestartDeletesNoEventOfAChild(t *testing.T) {
 			inMemory(t, func(t *testing.T, eng engine.Engine) {
 				var b till
 				ctx, f := t.Context(), open(t, eng)
-				ship := flow.Define(f, "ship", func(r *flow.Run, _ string) (string, error) { return "shipped", b.pay(r) }, fleet.WithStraysParked())
+				ship := flow.Define(f, "ship", func(r *flow.Run, _ string) (string, error) { return "shipped", b.pay(r) })
 				w := flow.Define(f, "w", func(r *flow.Run, _ string) (string, error) {
 					return flow.SpawnAs(r, "ship", ship, "parcel", "").Await()
 				})

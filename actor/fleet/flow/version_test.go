@@ -121,7 +121,7 @@ func TestRunOfAVersionThatIsNotServed(t *testing.T) {
 			wantWaitForCode(t, f, id, reason)
 		}
 		must(t, f.Terminate(t.Context(), "y"))
-		until(t, "the end of its events", func() bool { return len(f.Waiting("y")) == 0 })
+		until(t, "its message is a stray", func() bool { left := f.Waiting("y"); return len(left) == 1 && left[0].Parked })
 
 		f.Advance(30 * 24 * time.Hour)
 		f.Deploy()

@@ -207,7 +207,7 @@ func TestExpiredRowsGoInSmallTransactionsOfTheirOwn(t *testing.T) {
 		var sweepers sync.WaitGroup
 		for range 2 {
 			sweepers.Go(func() {
-				for s := new(cleanup.Sweeper); d.count("quorate_sent")+d.count("quorate_replies") > 6; {
+				for s := new(cleanup.Sweeper); d.count("quorate_sent")+d.count("quorate_replies") > 8; {
 					if err := s.Sweep(t.Context(), d.tables()); err != nil {
 						t.Error(err)
 						return

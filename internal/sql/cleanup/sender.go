@@ -24,7 +24,7 @@ type Chores struct {
 }
 
 // rowsPerSend is twice the rows that a send with a key leaves.
-const rowsPerSend = 6
+const rowsPerSend = 10
 
 // Add has a chore done soon, and never blocks. What fails is reported, and left to a later sweep.
 func (c *Chores) Add(db DB, chore plan.Chore, report func(error)) {

@@ -10,14 +10,14 @@ import (
 // and for several. Which of them a program sends depends on how its calls happen to meet.
 func Catalog(traits *engine.Traits) []engine.Statement {
 	d := traits.Dialect
-	texts := []*Text{Load[d], LoadForEvent[d], ReadBack[d], IsProcessed, FindTokens, requireUndeletedText}
+	texts := []*Text{Load[d], LoadForEvent[d], ReadBack[d], IsProcessed, FindTokens, requireUndeletedText, RenewTokens}
 	var stmts []engine.Statement
 	if d == engine.PostgreSQL {
-		texts = slices.Concat(texts, postgresConditional[:], postgresOptimistic[:], []*Text{guardPostgres, sendKeyedPostgres})
+		texts = slices.Concat(texts, postgresConditional[:], postgresOptimistic[:], []*Text{guardPostgres, sendKeyedPostgres, sendByKindPostgres, requestPostgres})
 		texts = slices.Concat(texts, claimTextsOf(&postgresConditional).all(), claimTextsOf(&postgresOptimistic).all())
 		stmts = append(stmts, applicationLock)
 	} else {
-		texts = slices.Concat(texts, sqliteOptimistic[:], sqliteConditional[:], []*Text{guardSQLite, sendKeyedSQLite, receiptSQLite})
+		texts = slices.Concat(texts, sqliteOptimistic[:], sqliteConditional[:], []*Text{guardSQLite, sendKeyedSQLite, receiptSQLite, sendByKindSQLite, kindTokensSQLite, requestSQLite})
 		texts = slices.Concat(texts, claimTextsOf(&sqliteOptimistic).all(), claimTextsOf(&sqliteConditional).all())
 		stmts = append(stmts, engine.Statement{Name: "forget", SQL: clearLost}, listLost, engine.Statement{Name: "check", SQL: rowCheck})
 	}

@@ -47,6 +47,9 @@ const (
 	sendUnchecked
 	sendOnce // replaces sendUnchecked if the request may have been applied before
 	sendToken
+	sendByKind // sends an event whose key has the scope of its id and kind
+	kindTokens // stores the tokens of that key; not on PostgreSQL
+	request    // stores and returns the request for which the key was first used
 	unstored
 	sendKeyed // sends an event whose key has the scope of its definition
 	receipt   // stores the receipt of that key; not on PostgreSQL
@@ -83,7 +86,7 @@ var (
 	// These lists give the order of the statements on SQLite.
 	casStatements  = []statement{create, update, relist}
 	sideStatements = []statement{
-		ackOutbox, ackSpawns, deleteTimer, appendTrace, trimAppended, sendUnchecked, sendOnce, sendToken, unstored, sendKeyed, receipt, markEvent, checkpoint, appendStream, trimStream, deferEvent, replyDropped, dropEvents,
+		ackOutbox, ackSpawns, deleteTimer, appendTrace, trimAppended, sendUnchecked, sendOnce, sendToken, sendByKind, kindTokens, request, unstored, sendKeyed, receipt, markEvent, checkpoint, appendStream, trimStream, deferEvent, replyDropped, dropEvents,
 		appendOutbox, processed, cancel, schedule, spawn, trace, trim, stop, send, reply, label, child, requireEvent, requireStreamEnd, journal, earlierJob, trimEarlier,
 	}
 )
@@ -176,7 +179,11 @@ func Build(writes []*Write, traits *engine.Traits, traceMax int, conditional boo
 				p.addKeyed(w)
 				continue
 			}
-			if w.SecondToken == "" && !NeedsSendTokens(traits) {
+			if w.hasKindTokens() {
+				p.addByKind(w)
+				continue
+			}
+			if !NeedsSendTokens(traits) {
 				p.addSends(sendUnchecked, w, w.Plain.Sends)
 				continue
 			}
@@ -188,10 +195,6 @@ func Build(writes []*Write, traits *engine.Traits, traceMax int, conditional boo
 			if owner != lastOwner {
 				lastOwner = owner
 				p.add(sendToken, owner)
-			}
-			if w.SecondToken != "" {
-				p.add(sendToken, &Write{Token: w.SecondToken})
-				p.add(sendToken, &Write{Token: w.link()})
 			}
 		case KindDefer:
 			p.addDeferral(w)
@@ -479,6 +482,7 @@ func (p *Plan) Read(results []engine.Result) bool {
 		p.readAppends(results)
 		p.readDrops(results)
 		p.readUnstored(results)
+		p.readRequests(results)
 	}
 	return ok
 }

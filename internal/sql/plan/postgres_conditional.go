@@ -170,7 +170,7 @@ func (p *Plan) emitPostgres() {
 	p.emitSwaps(relist, nil)
 	p.emitSwaps(relistAhead, nil)
 	p.emitSwaps(relistTaking, nil)
-	p.emit(deleteTimer, appendTrace, trimAppended, sendToken, sendUnchecked, sendOnce, unstored, sendKeyed, markEvent, checkpoint, appendStream, trimStream, deferEvent, take, replyDropped, dropEvents,
+	p.emit(deleteTimer, appendTrace, trimAppended, sendToken, sendUnchecked, sendOnce, sendByKind, request, unstored, sendKeyed, markEvent, checkpoint, appendStream, trimStream, deferEvent, take, replyDropped, dropEvents,
 		fire, appendOutbox, processed, cancel, schedule, spawn, trace, trim, stop, send, reply, label, child, requireEvent, requireStreamEnd, journal, earlierJob, trimEarlier)
 }
 

@@ -12,7 +12,8 @@ import (
 // repeats in SQL how Go computes a slot, a key's tokens and a packed payload. Tests compare the two.
 //
 // A call waits for another open transaction only if that has used the same key. The same key from Go and from SQL counts as
-// one, unless the definition or the id has a character that cannot be printed, such as a no-break space.
+// one, unless the definition or the id has a character that cannot be printed, such as a no-break space. The function stores
+// no tokens for the kind, so its keys hold for all kinds: see once_kinds.go.
 
 const (
 	// SendFunction is the function's name. Its arguments are promised to other programs: see docs/sharing.md.

@@ -21,6 +21,9 @@ const FindSendTables = `SELECT i.relnamespace::regnamespace||'.quorate_inbox' AS
 // SendWithin returns the statements that send the only event of w in a transaction of the application. If w has
 // tokens, the event is deduplicated, even within that transaction. mark is the driver's placeholder prefix, "?" or
 // "$". The statements notify no worker: see package commitwatch.
+//
+// On PostgreSQL there is one statement. If it had to wait for another sender of the key, its snapshot lacks that sender's
+// kind, so it stores no event. The caller must run it again if it has stored fewer events than its Rows.
 func SendWithin(w *Write, dialect engine.Dialect, tables SendTables, mark string) []engine.Statement {
 	// Table names must not pass through marked, because a schema's name may contain a question mark.
 	marked := func(sql string) string { return strings.ReplaceAll(sql, "?", mark) }
@@ -37,13 +40,14 @@ func SendWithin(w *Write, dialect engine.Dialect, tables SendTables, mark string
 	if w.Token == "" {
 		return []engine.Statement{statement(insert, row)}
 	}
-	tokens := []engine.Value{engine.Text(w.Token), engine.Text(w.SecondToken), engine.Text(w.link())}
-	if dialect == engine.PostgreSQL {
-		take := `INSERT INTO ` + tables.Sent + marked(`(token) VALUES(?7),(?8),(?9) ON CONFLICT(token) DO NOTHING RETURNING token`)
-		return []engine.Statement{statement(`WITH t AS (`+take+`) `+insert+marked(` FROM t WHERE t.token=?7`), append(row, tokens...))}
+	if dialect != engine.PostgreSQL {
+		return []engine.Statement{
+			statement(sendByKindSQLite.singleRow, append([]engine.Value{engine.Int(0)}, w.byKindRow()...)),
+			statement(kindTokensSQLite.singleRow, w.kindRow()),
+		}
 	}
-	return []engine.Statement{
-		statement(insert+` WHERE NOT EXISTS(SELECT 1 FROM `+tables.Sent+marked(` WHERE token=?7)`), append(row, tokens[0])),
-		statement(`INSERT INTO `+tables.Sent+marked(`(token) VALUES(?1),(?2),(?3) ON CONFLICT(token) DO NOTHING`), tokens),
-	}
+	sql := marked(`WITH w(token,own,other) AS (VALUES (?7::text,?10::text,?11::text))`) +
+		`,t AS (INSERT INTO ` + tables.Sent + marked(`(token) VALUES(?7::text),(?8::text),(?9::text) ON CONFLICT(token) DO NOTHING RETURNING token)`) +
+		takeKinds(tables.Sent, `SELECT count(*) FROM t WHERE t.token=w.token`) + ` ` + insert + ` FROM w WHERE ` + isKindNew
+	return []engine.Statement{{Name: "send", SQL: sql, Args: append(row, w.kindRow()...), Rows: 1}}
 }

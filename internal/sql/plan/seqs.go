@@ -21,9 +21,9 @@ func (p *Plan) assignSeqs(results []engine.Result) {
 		}
 		return len(b.Sends), &b.SendSeqs
 	}))
-	for _, s := range [...]statement{sendUnchecked, sendOnce} {
+	for _, s := range [...]statement{sendUnchecked, sendOnce, sendByKind} {
 		p.assign(results, s, func(w *Write) (int, *SeqRange) {
-			if w.Kind != KindSend || w.HasReceipt() || w.IsClaim() {
+			if w.Kind != KindSend || w.HasReceipt() || w.IsClaim() || w.hasKindTokens() != (s == sendByKind) {
 				return 0, nil
 			}
 			return len(w.Plain.Sends), &w.Plain.SendSeqs

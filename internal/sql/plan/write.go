@@ -200,6 +200,11 @@ type Plain struct {
 	TokenOwner *Write
 	// SecondToken is set for an event with a deduplication key: see [OnceTokens].
 	SecondToken string
+	// KindTokens are set too if the event is sent to a given id: see once_kinds.go.
+	KindTokens [2]string
+	// Request has the digests of such an event's request, or none. [Plan.Read] sets IsOtherRequest. See once_request.go.
+	Request        []string
+	IsOtherRequest bool
 	// Holder is the id that holds the key of a write with a receipt, set by [Plan.Read]: see receipt.go.
 	Holder   string
 	SendSeqs SeqRange // the sequence numbers of Sends, set by [Plan.Read]

@@ -257,6 +257,10 @@ func TestExecInSteps(t *testing.T) {
 			}
 		}
 		f.Advance(time.Minute)
+		for _, id := range ids { // The negative amount has halted it.
+			surely(t, func() error { return f.Resume(t.Context(), id) })
+		}
+		f.Advance(time.Minute)
 		for _, id := range ids {
 			if seen := fleettest.State[account](f, id).Seen; !slices.Equal(seen, []int{0, 1, 2, 3, 4}) {
 				t.Errorf("the handlers of %s saw %v credits", id, seen)

@@ -35,6 +35,10 @@ func (s *Step) AnswerCallers() {
 	}
 	data, err := OutcomeOfRun(x)
 	s.Check(err)
+	earliestExpiry := time.Now().Add(record.ReplyLife)
+	if record.HasOutlastedKeys(x.CreatedAt) { // The run does not know which of its calls have a key.
+		earliestExpiry = record.KeyedReplyExpiry(x.CreatedAt)
+	}
 	// A large result for many calls would be too much for the commit. A wake event brings on the rest.
 	const maxBytes = 8 << 20
 	runs, bytes, before := record.CallingRuns(x), 0, len(s.Commit.Replies)
@@ -46,7 +50,7 @@ func (s *Step) AnswerCallers() {
 		}
 		bytes += len(data.Raw())
 		delete(all, key)
-		expires = max(expires, time.Now().Add(record.ReplyLife).UnixMilli())
+		expires = max(expires, earliestExpiry.UnixMilli())
 		r := store.Reply{CallID: strings.TrimPrefix(key, record.CallerPrefix), Expires: time.UnixMilli(expires), Data: data}
 		if run, found := runs[r.CallID]; found {
 			s.Commit.Sends = append(s.Commit.Sends, replies.ToRun(run, r))

@@ -81,11 +81,20 @@ func sendUnreadAgain(step *effects.Step, s *Subject) (n int) {
 	send := func(e store.Event) {
 		step.Commit.Sends = append(step.Commit.Sends, store.Send{DefinitionID: s.DefinitionID, ExecutionID: s.ID, Event: e})
 	}
+	isInJournal := make(map[string]bool)
 	for _, e := range s.run.Entries {
 		if e.Kind == runlog.Message && e.Open() {
+			isInJournal[e.Event] = true
 			data, err := record.Pack(e.Value)
 			step.Check(err)
 			send(store.Event{ID: e.Event, Kind: e.Name, Data: data, CreatedTime: time.UnixMicro(e.Began).UTC()})
+			n++
+		}
+	}
+	for _, e := range lifecycle.MissedByRun(s.x, s.run.Entries, s.events) {
+		step.Commit.Take(e)
+		if !isInJournal[e.Event.ID] { // Release 0.12 has left parked messages open in the journal too.
+			send(e.Event)
 			n++
 		}
 	}

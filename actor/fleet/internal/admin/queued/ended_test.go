@@ -185,7 +185,7 @@ func TestJobSentAfterTerminateIsQueued(t *testing.T) {
 func TestStrayDoesNotTakeBackTerminate(t *testing.T) {
 	harness.InMemory(t, func(t *testing.T, eng engine.Engine) {
 		ctx, f, operator := t.Context(), harness.Open(t, eng), harness.Open(t, eng)
-		fleet.On(fleet.Define[none](f, "order"), "placed", func(context.Context, *fleet.Step[none], none) error {
+		fleet.On(fleet.Define[none](f, "order", fleet.WithStraysDropped()), "placed", func(context.Context, *fleet.Step[none], none) error {
 			t.Error("the handler runs")
 			return nil
 		})

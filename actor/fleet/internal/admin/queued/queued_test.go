@@ -123,7 +123,7 @@ func TestListsShowWhatHasNotBegun(t *testing.T) {
 	harness.Everywhere(t, func(t *testing.T, eng engine.Engine) {
 		ctx, f, operator := t.Context(), harness.Open(t, eng), harness.Open(t, eng)
 		r := defineReports(f)
-		orders := fleet.Define[none](f, "order", fleet.WithStraysParked())
+		orders := fleet.Define[none](f, "order")
 		fleet.On(orders, "placed", func(_ context.Context, s *fleet.Step[none], _ none) error {
 			s.After("expire", time.Hour)
 			s.Publish("bus", nil)

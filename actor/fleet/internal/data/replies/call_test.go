@@ -57,7 +57,10 @@ func TestCallFromAnotherProcess(t *testing.T) {
 		surely(t, func() error { return web.Discard(ctx, parked[1].Seq) })
 		harness.WantReply(t, flaky.Call(ctx, "a", 0, fleet.Once("replayed")), "mended")
 		harness.WantCallError(t, flaky.Call(ctx, "a", 0, fleet.Once("discarded")), fleet.ErrDiscarded, engine.NotApplied)
-		harness.WantCallError(t, flaky.Call(ctx, "a", 0, fleet.Once("k")), fleet.ErrNoReply, engine.Unknown)
+		harness.WantReply(t, flaky.Call(ctx, "a", 0, fleet.Once("k")), "mended") // The key counts for each kind.
+		_, err = flaky.Send(ctx, "a", 0, fleet.Once("sent")).Await(ctx)
+		must(t, err)
+		harness.WantCallError(t, flaky.Call(ctx, "a", 0, fleet.Once("sent")), fleet.ErrNoReply, engine.Unknown)
 
 		harness.WantReply(t, add.Call(ctx, "a", 85, fleet.At(time.Now().Add(3*time.Second))), 100)
 		harness.WantCallError(t, add.Call(ctx, "a", 1), fleet.ErrStray, engine.NotApplied)

@@ -52,6 +52,8 @@ type Call struct {
 	Starts bool
 	// Event is the id of the event of a call with a key, and empty for others.
 	Event string
+	// MayBeRefused tells that its key may belong to another request. It then gets no reply unless its send succeeds.
+	MayBeRefused bool
 	// Repeat is called once, in a goroutine of its own, if the key of such a call has the passing rejection of another
 	// event. It sends the event again, and ends with [Hub.Sent] or [Hub.Abort].
 	Repeat func(rejection string)
@@ -188,7 +190,9 @@ func (h *Hub) Check(id string) {
 func (h *Hub) Abort(c *Call, err error) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	h.end(c, c.early)
+	if !c.MayBeRefused {
+		h.end(c, c.early)
+	}
 	h.end(c, Result{State: Aborted, Err: err})
 }
 

@@ -124,7 +124,7 @@ func TestFollowerEndsBesideAParkedStray(t *testing.T) {
 	t.Parallel()
 	harness.InMemory(t, func(t *testing.T, eng engine.Engine) {
 		f := open(t, eng)
-		m := fleet.OnCall(fleet.Define[none](f, "record", fleet.WithStraysParked()), "go", func(context.Context, *fleet.Step[none], none) (none, error) {
+		m := fleet.OnCall(fleet.Define[none](f, "record"), "go", func(context.Context, *fleet.Step[none], none) (none, error) {
 			return none{}, nil
 		})
 		send(t, m, "a", none{})

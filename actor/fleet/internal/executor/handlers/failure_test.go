@@ -101,7 +101,7 @@ func TestOnFailureAfterCrashes(t *testing.T) {
 	fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {
 		var log harness.Lines
 		handle := func(context.Context, *harness.DiaryStep, struct{}) error { log.Tally("go"); return nil }
-		d := fleet.Define[harness.Diary](f.Fleet, "d", fleet.WithStraysParked())
+		d := fleet.Define[harness.Diary](f.Fleet, "d")
 		fleet.On(d, "go", handle)
 		fleet.On(fleet.Define[harness.Diary](f.Fleet, "without"), "go", handle)
 		fleet.OnFailure(d, func(_ context.Context, s *harness.DiaryStep, failure fleet.Failure) error {

@@ -18,9 +18,7 @@ func (ex *Executor) BeforePark(e *store.InboxEntry, f attempt.Failure) error {
 	if err := ex.scheduleNextTick(e); err != nil {
 		return err
 	}
-	// The execution does not need a stray or a refused event in order to continue, so such an event does not halt it.
-	isUnwanted := isStray(f.Err) || errors.Is(f.Err, record.ErrRefused)
-	switch ex.def.DecideParking(ex.Stored, e, isUnwanted) {
+	switch ex.def.DecideParking(ex.Stored, e, causeOfParking(e, f)) {
 	case lifecycle.HaltStored:
 		return ex.halt(ex.Stored.Clone(), e, f.Err)
 	case lifecycle.HaltNextRun:
@@ -31,6 +29,21 @@ func (ex *Executor) BeforePark(e *store.InboxEntry, f attempt.Failure) error {
 		return ex.storeChildWithParent(e)
 	}
 	return nil
+}
+
+// causeOfParking returns why the failure f parks e.
+func causeOfParking(e *store.InboxEntry, f attempt.Failure) lifecycle.ParkingCause {
+	usedAllAttempts := f.Kind == attempt.Retry || errors.Is(f.Err, attempt.ErrCrashed)
+	if lifecycle.IsExhausted(e) { // f is the failure of OnFailure, and only that of e's own handler counts.
+		usedAllAttempts = e.ExhaustedAfter >= e.MaxAttempts
+	}
+	switch {
+	case isStray(f.Err), errors.Is(f.Err, record.ErrRefused):
+		return lifecycle.Unwanted
+	case usedAllAttempts:
+		return lifecycle.OutOfAttempts
+	}
+	return lifecycle.Hopeless
 }
 
 // scheduleNextTick commits the next tick if e is the pending tick of a schedule. Normally the step for e sets the next

@@ -227,7 +227,7 @@ func (ex *Executor) StartCallWith(carried record.Carried, name string, h *Handle
 // handleStray deals with a stray: an event whose execution has finished or does not exist. It either logs the event and
 // returns nil, so that the event is dropped, or returns the permanent error that parks it.
 func (ex *Executor) handleStray(x *store.Execution, e *store.InboxEntry) error {
-	facts := lifecycle.StrayEvent{Execution: x}
+	facts := lifecycle.StrayEvent{Execution: x, Event: &e.Event}
 	decision, missingFact := ex.def.DecideStray(&facts)
 	// If the event that would begin the execution is parked, e is parked too, because a replay may yet make it useful.
 	// So look for such an event.

@@ -15,7 +15,7 @@ type Loss string
 
 // The reasons that a [DropLog] reports.
 const (
-	Stray           Loss = "fleet: events are dropped whose executions have finished or were never there; WithStraysParked keeps them"
+	Stray           Loss = "fleet: events are dropped whose executions have finished or were never there"
 	LeftPath        Loss = "flow: a run that release 0.12 or earlier has begun leaves the path of its journal, and may repeat or miss work"
 	Withdrawn       Loss = "fleet: events are removed that were sent before their executions were cancelled"
 	NothingToCancel Loss = "fleet: nothing was cancelled, since the definition has nothing at these ids; " +

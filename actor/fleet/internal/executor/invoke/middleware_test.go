@@ -110,7 +110,7 @@ func TestMiddlewareLeavesEventsToOtherPrograms(t *testing.T) {
 	fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {
 		ctx := t.Context()
 		type state struct{ N int }
-		fleet.On(fleet.Define[state](f.Fleet, "d"), "go", func(context.Context, *fleet.Step[state], struct{}) error { return nil })
+		fleet.On(fleet.Define[state](f.Fleet, "d", fleet.WithStraysDropped()), "go", func(context.Context, *fleet.Step[state], struct{}) error { return nil })
 		x := &store.Execution{ID: "x", DefinitionID: "d", Status: store.StatusRunning}
 		must(t, x.Context.Set("N", "of a newer program"))
 		_, err := f.Store().Save(ctx, x).Await(ctx)

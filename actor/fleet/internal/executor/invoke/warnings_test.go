@@ -95,7 +95,7 @@ func TestWarnsOfUnexportedFieldsThatAreSet(t *testing.T) {
 func TestWarnsOfStraysByTheirIDs(t *testing.T) {
 	for _, n := range []int{5, 150} {
 		watchWarnings(t, func(ctx context.Context, w *watched) {
-			orders := fleet.Define[struct{}](w.Fleet, "order", fleet.WithCreatedBy("placed"))
+			orders := fleet.Define[struct{}](w.Fleet, "order", fleet.WithCreatedBy("placed"), fleet.WithStraysDropped())
 			fleet.On(orders, "paid", func(context.Context, *fleet.Step[struct{}], struct{}) error { return nil })
 			var want []string
 			for i := range n {
@@ -106,7 +106,7 @@ func TestWarnsOfStraysByTheirIDs(t *testing.T) {
 			if n > 100 {
 				want = []string{"count=149", "unnamed=49"}
 			}
-			w.wants(2, "WithStraysParked", want...)
+			w.wants(2, "were never there", want...)
 		})
 	}
 }

@@ -2,6 +2,7 @@ package runs
 
 import (
 	"encoding/json"
+	"errors"
 	"fmt"
 	"time"
 
@@ -9,6 +10,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/executor/turn"
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/actor/fleet/internal/format/runlog"
+	"github.com/quorate/quorate/actor/fleet/internal/process"
 	"github.com/quorate/quorate/actor/fleet/internal/rules/fault"
 	"github.com/quorate/quorate/actor/fleet/internal/rules/lifecycle"
 	"github.com/quorate/quorate/store"
@@ -16,8 +18,8 @@ import (
 
 // This file handles the messages and starts that arrive after a run has finished.
 //
-// An operator may retry a failed run, unless it is a child. The messages that arrive in between are therefore stored in
-// its journal, where the retry finds them.
+// An operator may retry a failed run, unless it is a child. The retry receives the messages that arrive in between. They
+// are parked as strays, and the retry replays them. A workflow that drops its strays stores them in its journal instead.
 
 const (
 	// maxLateBytes limits the size of the messages that a failed run stores. Each message counts as at least
@@ -29,13 +31,45 @@ const (
 var errTooManyLateMessages = fmt.Errorf("%w: the run has failed, and keeps no more messages; replay it once the run is mended", record.ErrRefused)
 
 // isLateMessage reports whether the stray event e is a message that a failed run should store for its retry. A call is
-// not, because its caller is told that it came too late. Nor is any message if the workflow has WithStraysParked,
-// because the message is then parked.
+// not, because its caller is told that it came too late.
 func (ex *executor) isLateMessage(e *store.InboxEntry) bool {
 	x := ex.handlers.PendingCommit().Execution
 	mayBeRetried := x.Status == store.StatusFailed && record.IsRun(x) && x.ParentID == ""
 	isMessage := !record.IsCall(&e.Event) && ex.causeOf(e) == turn.Messaged
-	return mayBeRetried && isMessage && !ex.def.ParkStrays
+	return mayBeRetried && isMessage && ex.def.DropStrays
+}
+
+// replayMissedMessages replays the messages that were parked as strays of the failed run x, which is about to be retried.
+// They are handled after the request to retry, since that is urgent too, and older.
+func (ex *executor) replayMissedMessages(x *store.Execution, h runlog.Header) error {
+	var strays []*store.InboxEntry
+	_, err := ex.inbox.FindLasting(ex.ctx, func(e *store.InboxEntry) bool {
+		if lifecycle.IsParkedStray(e) {
+			strays = append(strays, new(*e))
+		}
+		return false
+	})
+	if len(strays) == 0 || err != nil {
+		return fault.Unreachable(err)
+	}
+	journal, err := runlog.Read(ex.ctx, ex.store.Sync(), x, h.Entries)
+	if errors.Is(err, store.ErrInvalidData) {
+		return fault.Permanent(err)
+	} else if err != nil {
+		return fault.Unreachable(err)
+	}
+	// One replay orders its events by their numbers, which need not be the order in which the messages arrived.
+	for seqs := process.Seqs(lifecycle.MissedByRun(x, journal, strays)); len(seqs) > 0; {
+		n := 1
+		for n < len(seqs) && seqs[n-1] < seqs[n] {
+			n++
+		}
+		if err := ex.task.Env.Control.Replay(ex.ctx, seqs[:n]...); err != nil {
+			return fault.Unreachable(err)
+		}
+		seqs = seqs[n:]
+	}
+	return nil
 }
 
 // storeLateMessage logs the message e as a stray, and appends it to the failed run's journal as not yet received. If

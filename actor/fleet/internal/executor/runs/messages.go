@@ -74,11 +74,11 @@ func (t *runTurn) Return(message *runlog.Entry) {
 	t.pending.Commit.Sends = append(t.pending.Commit.Sends, send)
 }
 
-// Stray implements [turn.Inbox]. With WithStraysParked, the message goes back to the inbox, where it is parked once the
-// run has ended. Otherwise it is logged as dropped.
+// Stray implements [turn.Inbox]. The message goes back to the inbox, where it is parked once the run has ended. With
+// WithStraysDropped, it is logged as dropped instead.
 func (t *runTurn) Stray(message *runlog.Entry) (returned bool) {
 	ex := t.executor
-	if ex.def.ParkStrays {
+	if !ex.def.DropStrays {
 		t.Return(message)
 		return true
 	}

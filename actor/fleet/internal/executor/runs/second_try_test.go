@@ -2,7 +2,6 @@ package runs_test
 
 import (
 	"context"
-	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -105,11 +104,11 @@ func TestRestartReportsGrandchildAfterRetention(t *testing.T) {
 
 func TestRestartWithoutWorkerKeepsOrderOfMessages(t *testing.T) {
 	testkit.Slow(t)
-	for _, kind := range []string{"plain", "delayed", "reuse", "continued", "parked strays"} {
+	for _, kind := range []string{"plain", "delayed", "reuse", "continued", "dropped strays"} {
 		t.Run(kind, func(t *testing.T) {
 			try(t, func(w *world) {
 				define := func(f *fleet.Fleet) *workflow {
-					opts := map[string][]fleet.Option{"reuse": {fleet.WithReuse()}, "parked strays": {fleet.WithStraysParked()}}[kind]
+					opts := map[string][]fleet.Option{"reuse": {fleet.WithReuse()}, "dropped strays": {fleet.WithStraysDropped()}}[kind]
 					return flow.Define(f, "w", func(r *flow.Run, in string) (string, error) {
 						if err := flow.Sleep(r, "pause", sec); err != nil {
 							return "", err
@@ -141,16 +140,7 @@ func TestRestartWithoutWorkerKeepsOrderOfMessages(t *testing.T) {
 				w.again(fleet.ActionRestart, "x")
 				w.sent(flow.Send(w.ctx, m, "x", note, "d"))
 				w.run(next)
-				if kind != "parked strays" {
-					w.want("order", w.result(m, "x"), "abcd")
-					return
-				}
-				parked, err := w.f.Parked(w.ctx, 0, 10)
-				w.must(err)
-				for _, e := range parked {
-					w.must(w.f.Replay(w.ctx, e.Seq))
-				}
-				w.want("messages", string(slices.Sorted(slices.Values([]byte(w.result(m, "x"))))), "abcd")
+				w.want("order", w.result(m, "x"), "abcd")
 			})
 		})
 	}

@@ -138,11 +138,23 @@ func CallID(e *store.Event) string { return e.ID[:CallIDLength] }
 // ReplyExpiry returns when the reply to a call expires, if it is given now.
 func ReplyExpiry(e *store.Event) time.Time {
 	expires := time.Now().Add(ReplyLife)
-	if meta := get[string](e.Meta, callMeta); meta == onceCall && e.CreatedTime.Add(onceLife).After(expires) {
-		return e.CreatedTime.Add(onceLife)
+	if meta := get[string](e.Meta, callMeta); meta == onceCall && KeyedReplyExpiry(e.CreatedTime).After(expires) {
+		return KeyedReplyExpiry(e.CreatedTime)
 	}
 	return expires
 }
+
+// KeyedReplyExpiry returns until when a key needs the reply to work that began at some time, and ends now. If the work has
+// outlasted the key's usual life, it has held the key, whose life then begins anew.
+func KeyedReplyExpiry(began time.Time) time.Time {
+	if HasOutlastedKeys(began) {
+		began = time.Now()
+	}
+	return began.Add(onceLife)
+}
+
+// HasOutlastedKeys reports whether work that began at some time has had to hold its keys.
+func HasOutlastedKeys(began time.Time) bool { return time.Since(began) >= onceLife }
 
 // Callers holds for each call that waits for the end of a run, under its id behind [CallerPrefix], the
 // earliest expiry of its reply, in milliseconds since 1970.

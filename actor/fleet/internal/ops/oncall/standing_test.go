@@ -149,7 +149,7 @@ func TestEachFailureIsReportedAndLogged(t *testing.T) {
 	var seen finalEnds
 	fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {
 		flow.Define(f.Fleet, "trip", func(*flow.Run, struct{}) (int, error) { return 0, errors.New("no room") })
-		fleet.On(fleet.Define[struct{}](f.Fleet, "order"), "lost", func(_ context.Context, s *fleet.Step[struct{}], _ struct{}) error {
+		fleet.On(fleet.Define[struct{}](f.Fleet, "order", fleet.WithStraysDropped()), "lost", func(_ context.Context, s *fleet.Step[struct{}], _ struct{}) error {
 			s.Fail(errors.New("no parcel"))
 			return nil
 		})

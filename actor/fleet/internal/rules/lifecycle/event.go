@@ -28,7 +28,7 @@ const AnyKind = "*"
 type Rules struct {
 	Name                 string
 	Reuse, Job, Workflow bool
-	Halt, ParkStrays     bool
+	Halt, DropStrays     bool
 	CreatedBy            []string
 	History              int // how many finished jobs an id keeps
 	Unrecorded           bool

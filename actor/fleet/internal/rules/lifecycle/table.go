@@ -10,6 +10,7 @@
 //   - unique.go: for which sends a unique job stands
 //   - withdrawal.go: what becomes of a call that a run takes back
 //   - unbegun.go: strays, parked events, and executions that have not begun
+//   - missed.go: which strays a failed run receives when it is retried or restarted
 //
 // A rule may depend on what else waits in the inbox, which takes a search. Most events need none, so the caller does not
 // read ahead. It passes what it has, and the rule returns either a decision or a [MissingFact]. The caller then reads
@@ -35,7 +36,7 @@ const (
 	ChildEnd
 	CancelRequest
 	Wake
-	Parking // one of its events is about to be parked, and the definition halts
+	Parking // one of its events is about to be parked, and later ones must not overtake it
 	Terminate
 	Suspend
 	Resume

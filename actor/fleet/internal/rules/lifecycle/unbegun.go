@@ -10,6 +10,7 @@ import (
 // StrayEvent is what is known about an event that has got the verdict [Stray].
 type StrayEvent struct {
 	Execution *store.Execution
+	Event     *store.Event
 
 	// ParkedCreator is an event that holds up the beginning of the execution: see [Rules.HoldsUpBeginning].
 	ParkedCreator Found
@@ -28,17 +29,17 @@ const (
 // DecideStray returns what becomes of an event whose execution has finished or is not there.
 func (r *Rules) DecideStray(s *StrayEvent) (StrayDecision, MissingFact) {
 	mayYetBegin := !s.Execution.Status.Finished() || r.Reuse
+	// A caller is told of the stray, and a start only repeats the one that has begun the execution.
+	needsNoOperator := record.IsCall(s.Event) || s.Event.Kind == record.StartKind
 	switch {
-	case r.ParkStrays:
-		return ParkStray, Decided
-	case !mayYetBegin:
-		return DropStray, Decided
-	case !s.ParkedCreator.IsKnown:
+	case mayYetBegin && !s.ParkedCreator.IsKnown:
 		return "", LacksParkedCreator
-	case s.ParkedCreator.Value != nil:
+	case mayYetBegin && s.ParkedCreator.Value != nil:
 		return ParkBehindFirst, Decided
+	case r.DropStrays || needsNoOperator:
+		return DropStray, Decided
 	}
-	return DropStray, Decided
+	return ParkStray, Decided
 }
 
 // HoldsUpBeginning reports whether an event would create x, and is parked or has just been replayed.
@@ -62,16 +63,32 @@ const (
 	KeepParent ParkingDecision = "keep the parent"
 )
 
-// DecideParking returns what has to be stored before an event is parked. isUnwanted tells that the event is a stray or
-// was refused, so that the execution does not need it to go on.
-func (r *Rules) DecideParking(stored *store.Execution, e *store.InboxEntry, isUnwanted bool) ParkingDecision {
+// ParkingCause is why an event is parked.
+type ParkingCause uint8
+
+// The causes.
+const (
+	Unwanted      ParkingCause = iota // it is a stray or was refused, so the execution does not need it to go on
+	Hopeless                          // it has failed permanently
+	OutOfAttempts                     // it may succeed when it is retried, and would then undo later events
+)
+
+// halts reports whether later events must wait for one that is parked.
+func (r *Rules) halts(e *store.InboxEntry, cause ParkingCause) bool {
+	// Jobs are independent of each other, a schedule goes on, and the next payload replaces a debounced one.
+	standsAlone := r.Job || record.IsTick(&e.Event) || record.IsReplaceable(&e.Event)
+	return r.Halt || cause == OutOfAttempts && !standsAlone
+}
+
+// DecideParking returns what has to be stored before an event is parked.
+func (r *Rules) DecideParking(stored *store.Execution, e *store.InboxEntry, cause ParkingCause) ParkingDecision {
 	if !r.Owns(stored) {
 		return JustPark
 	}
 	restarts := r.Restarts(stored, e)
-	if r.Halt {
+	if r.halts(e, cause) {
 		switch {
-		case isUnwanted:
+		case cause == Unwanted:
 			return JustPark
 		case restarts:
 			return HaltNextRun

@@ -10,7 +10,9 @@ import (
 )
 
 func TestDecideStray(t *testing.T) {
-	parking := rules(func(r *Rules) { r.ParkStrays = true })
+	dropping := rules(func(r *Rules) { r.DropStrays = true })
+	paid, call := &store.Event{Kind: "paid"}, &store.Event{ID: store.NewID(), Kind: "paid"}
+	record.AskForReply(call, false)
 	for _, c := range []struct {
 		name  string
 		rules *Rules
@@ -18,13 +20,16 @@ func TestDecideStray(t *testing.T) {
 		want  StrayDecision
 		lack  MissingFact
 	}{
-		{"with WithStraysParked", parking, StrayEvent{Execution: unstored()}, ParkStray, Decided},
-		{"after the end", plain, StrayEvent{Execution: stored(done)}, DropStray, Decided},
+		{"after the end", plain, StrayEvent{Execution: stored(done)}, ParkStray, Decided},
+		{"with WithStraysDropped", dropping, StrayEvent{Execution: stored(done)}, DropStray, Decided},
+		{"a call", plain, StrayEvent{Execution: stored(done), Event: call}, DropStray, Decided},
+		{"a repeated start", plain, StrayEvent{Execution: stored(done), Event: &start(1).Event}, DropStray, Decided},
 		{"after the end of a reused id", reused, StrayEvent{Execution: stored(done)}, "", LacksParkedCreator},
 		{"before the beginning", plain, StrayEvent{Execution: unstored()}, "", LacksParkedCreator},
-		{"which nothing holds up", plain, StrayEvent{Execution: unstored(), ParkedCreator: none}, DropStray, Decided},
-		{"which is parked", plain, StrayEvent{Execution: unstored(), ParkedCreator: Known(start(1, parked))}, ParkBehindFirst, Decided},
+		{"which nothing holds up", plain, StrayEvent{Execution: unstored(), ParkedCreator: none}, ParkStray, Decided},
+		{"which is parked", dropping, StrayEvent{Execution: unstored(), ParkedCreator: Known(start(1, parked))}, ParkBehindFirst, Decided},
 	} {
+		c.facts.Event = cmp.Or(c.facts.Event, paid)
 		got, lack := c.rules.DecideStray(&c.facts)
 		if got != c.want || lack != c.lack {
 			t.Errorf("%s: %q lacking %q, want %q lacking %q", c.name, got, lack, c.want, c.lack)
@@ -45,23 +50,25 @@ func TestDecideParking(t *testing.T) {
 	noted := func(x *store.Execution) { record.ParkedFrom.Set(x, 1) }
 	e, child := start(2), start(2, from(spawner))
 	check(t, []row[ParkingDecision]{
-		{"a running execution", plain.DecideParking(stored(), e, false), JustPark},
-		{"with WithHalt", halting.DecideParking(stored(), e, false), HaltStored},
-		{"that does not want the event", halting.DecideParking(stored(), e, true), JustPark},
-		{"that is another definition's", halting.DecideParking(stored(foreign), e, false), JustPark},
-		{"that is suspended", halting.DecideParking(stored(record.Suspend), e, false), JustPark},
-		{"that another event has halted", halting.DecideParking(stored(haltedBy(start(1))), e, false), JustPark},
-		{"that the same event has halted", halting.DecideParking(stored(haltedBy(e)), e, false), HaltStored},
-		{"whose id the event reuses", halting.DecideParking(stored(done), e, false), HaltNextRun},
+		{"a running execution", plain.DecideParking(stored(), e, Hopeless), JustPark},
+		{"whose event is out of attempts", plain.DecideParking(stored(), e, OutOfAttempts), HaltStored},
+		{"a job that is", job.DecideParking(unstored(), e, OutOfAttempts), JustPark},
+		{"with WithHalt", halting.DecideParking(stored(), e, Hopeless), HaltStored},
+		{"that does not want the event", halting.DecideParking(stored(), e, Unwanted), JustPark},
+		{"that is another definition's", halting.DecideParking(stored(foreign), e, Hopeless), JustPark},
+		{"that is suspended", halting.DecideParking(stored(record.Suspend), e, Hopeless), JustPark},
+		{"that another event has halted", halting.DecideParking(stored(haltedBy(start(1))), e, Hopeless), JustPark},
+		{"that the same event has halted", halting.DecideParking(stored(haltedBy(e)), e, Hopeless), HaltStored},
+		{"whose id the event reuses", halting.DecideParking(stored(done), e, Hopeless), HaltNextRun},
 
-		{"a job that was sent after the last one began", job.DecideParking(stored(done), start(2, sentLater), false), JustPark},
-		{"one that was sent just as it began", job.DecideParking(stored(done), e, false), NoteNextRun},
-		{"one that has waited behind it", job.DecideParking(stored(done), start(2, sentLongAgo), false), NoteNextRun},
-		{"and is not the first", job.DecideParking(stored(done, noted), start(2, sentLongAgo), false), JustPark},
+		{"a job that was sent after the last one began", job.DecideParking(stored(done), start(2, sentLater), Hopeless), JustPark},
+		{"one that was sent just as it began", job.DecideParking(stored(done), e, Hopeless), NoteNextRun},
+		{"one that has waited behind it", job.DecideParking(stored(done), start(2, sentLongAgo), Hopeless), NoteNextRun},
+		{"and is not the first", job.DecideParking(stored(done, noted), start(2, sentLongAgo), Hopeless), JustPark},
 
-		{"the start of a child", plain.DecideParking(unstored(), child, false), KeepParent},
-		{"that knows its parent", plain.DecideParking(stored(childOf(spawner)), child, false), JustPark},
-		{"that has ended", plain.DecideParking(stored(done), child, false), JustPark},
+		{"the start of a child", plain.DecideParking(unstored(), child, Hopeless), KeepParent},
+		{"that knows its parent", plain.DecideParking(stored(childOf(spawner)), child, Hopeless), JustPark},
+		{"that has ended", plain.DecideParking(stored(done), child, Hopeless), JustPark},
 	})
 }
 

@@ -6,6 +6,7 @@ import (
 
 	format "github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/actor/fleet/internal/tables"
+	"github.com/quorate/quorate/internal/base/enginectx"
 	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/internal/sql/cleanup"
 	"github.com/quorate/quorate/internal/sql/commitwatch"
@@ -33,6 +34,7 @@ func (w *world) playRare() {
 	w.scene("") // the fleet bounds these by where it stands
 	w.readInEachWay()
 	w.useTables()
+	w.renewKeysAndExpireStrays()
 
 	if traits.Dialect == engine.SQLite {
 		w.own(`ANALYZE quorate_schema`) // the provider removes that
@@ -53,7 +55,7 @@ func (w *world) noteSendsOfApplications(d engine.Dialect) {
 	sends := []plan.Send{{Definition: "order", ID: "order/1", Event: `{"meta":{"` + plan.TransactionKey + `":""}}`}}
 	plain := &plan.Write{Plain: &plan.Plain{Sends: sends}}
 	once := &plan.Write{Plain: &plan.Plain{Sends: sends}}
-	once.Token, once.SecondToken = plan.OnceTokens(time.Now(), "key")
+	once.SetKey(time.Now(), "paid", "key")
 
 	w.texts.add(plan.SendWithin(plain, d, names, "?")...)
 	w.texts.add(plan.SendWithin(once, d, names, "?")...)
@@ -128,4 +130,23 @@ func (w *world) useTables() {
 	tables.ChangeReplies(c, "x", "call", must(store.ParseObject("{}")))
 	tables.CutStream(c, "x", 0)
 	must(s.Commit(w.ctx, c))
+}
+
+// renewKeysAndExpireStrays sends the statements that a fleet needs only after a day.
+func (w *world) renewKeysAndExpireStrays() {
+	s := must(store.New(w.ctx, w.eng, store.WithLogger(quiet)))
+	defer func() { w.ok(s.Close()) }()
+	payment := store.Send{DefinitionID: "idle", ExecutionID: "idle/1", At: time.Now().Add(10 * day), Event: store.Event{ID: "paid", Kind: "paid"}}
+	must(w.eng.Exec(enginectx.ByIndex.Mark(w.ctx), must(s.SendStatements(w.ctx, "key", payment))))
+	w.scene("a day later")
+	defer w.scene("")
+	db := cleanup.Over(w.eng, time.Minute, func(bool, time.Duration, error) {})
+	renewal := must(cleanup.BeginRenewal(w.ctx, db, plan.RenewalAt(time.Now())+2))
+	w.ok(renewal.OfEvents(w.ctx))
+	w.ok(renewal.OfRuns(w.ctx, "idle", func() ([]string, bool, error) { return []string{payment.ExecutionID}, false, nil }))
+
+	w.own(`UPDATE quorate_inbox SET due=0,parked=1,was_due=1,error='late' WHERE definition_id='idle'`)
+	briefly, cancel := context.WithTimeout(w.ctx, time.Minute)
+	defer cancel()
+	cleanup.DeadLetters{Definition: "idle", Reason: "late", Keep: day}.Run(briefly, db, w.ok)
 }

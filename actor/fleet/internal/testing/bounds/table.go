@@ -29,8 +29,9 @@ func commits() []bound {
 		byKey(0, "load", "load for event", "is processed", "look", "need", "deleted", "undeleted", "replies", "unreadable execution", "SELECT quorate_schema", "SELECT quorate_migrations"),
 		byKey(1, "create", "relist", "emit", "processed", "schedule", "cancel", "fire", "spawn", "trace", "trim", "label", "journal", "reply",
 			"stop", "sent", "defer", "mark event", "checkpoint", "ack outbox", "ack spawns", "delete timer", "child"),
-		byKey(2, "free key"),
-		byKey(4, "send", "take", "drop", "replay"), // with keys of Once, or checkpoints
+		byKey(4, "free key"),
+		byKey(4, "take", "drop", "replay"), // with checkpoints
+		byKey(6, "send"),                   // with a key of Once
 		[]bound{
 			is("update", few, 1, "its keys").only(onSQLite, onRqlite),
 			is("claim", few, 1, "the starts and timers of one id"),
@@ -195,6 +196,11 @@ func cleanUp() []bound {
 		is("retention notices", few, 0, "one for each definition"),
 		is("oldest snapshot", 0, 0, "the server's sessions").only(onPostgres),
 		is("database file", few, 0, "the open files").only(onSQLite),
+		is("keys to renew", 3100, 0, "the links of one id, up to 3,000"),
+		is("events with keys", 700, 0, "a page of 200"),
+		is("renew keys", few, 1, "its keys"),
+		is("expired dead letters", 16_000, 0, "a page of 5,000"),
+		is("expire dead letter", few, 1, "its key"),
 		is("forget events", 600, 200, "a page of 200"),
 		is("sweep permits", 1100, 1, "a page of 500"),
 		is("receipt", few, 1, "one goes for each that comes; TestReceiptsAreBounded sends it").rare(),

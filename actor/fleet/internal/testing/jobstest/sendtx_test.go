@@ -101,8 +101,9 @@ func sendsInTx(t *testing.T, source engine.Source, begin beginTx) {
 	tx, commit, _ = begin()
 	send("later", fleet.At(time.Now().Add(time.Hour)))
 	send("a", fleet.Once("a"))
-	send("a again", fleet.Once("a"))
-	send("b again", fleet.Once("b"))
+	send("a", fleet.Once("a"))
+	send("b", fleet.Once("b"))
+	send("another kind", fleet.Once("b"))
 	for i, err := range []error{
 		f.SendTx(ctx, tx, "order", "", "kind", nil),
 		f.SendTx(ctx, tx, "order", "o", "fleet:wake", nil),
@@ -118,16 +119,16 @@ func sendsInTx(t *testing.T, source engine.Source, begin beginTx) {
 	if f.SendTx(ctx, tx, "order", "o", "too late", nil) == nil {
 		t.Error("sent in a transaction that has ended")
 	}
-	_, err = f.Send(ctx, "order", "o", "a once more", nil, fleet.Once("a")).Await(ctx)
+	_, err = f.Send(ctx, "order", "o", "a", nil, fleet.Once("a")).Await(ctx)
 	must(t, err)
-	if n := count(t, f, "quorate_inbox"); n != 4 {
+	if n := count(t, f, "quorate_inbox"); n != 5 {
 		t.Fatalf("%d events", n)
 	}
 
 	d := defineKindLog(f)
 	run(t, f)
-	got, _, err := d.Wait(ctx, "o", func(s kindLog, _ *store.Execution) bool { return len(s.Kinds) >= 3 })
-	if err != nil || !slices.Equal(got.Kinds, []string{"first", "b", "a"}) {
+	got, _, err := d.Wait(ctx, "o", func(s kindLog, _ *store.Execution) bool { return len(s.Kinds) >= 4 })
+	if err != nil || !slices.Equal(got.Kinds, []string{"first", "b", "a", "another kind"}) {
 		t.Errorf("handled %q: %v", got.Kinds, err)
 	}
 }
@@ -157,13 +158,13 @@ func TestSendStatements(t *testing.T) {
 		send("later", fleet.At(time.Now().Add(time.Hour)))
 		send("plain")
 		send("once", fleet.Once("key"))
-		send("twice", fleet.Once("key"))
+		send("once", fleet.Once("key"))
 		f.Advance(100 * time.Hour)
 		if got := fleettest.State[kindLog](f, "o").Kinds; !slices.Equal(got, []string{"plain", "once", "later"}) {
 			t.Errorf("handled %q", got)
 		}
 		send("last")
-		until(t, "only the last key is left", func() bool { return count(t, f.Fleet, "quorate_sent WHERE token>'~'") == 3 })
+		until(t, "only the last key is left", func() bool { return count(t, f.Fleet, "quorate_sent WHERE token>'~'") == 5 })
 	})
 }
 

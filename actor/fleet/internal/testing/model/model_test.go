@@ -179,7 +179,7 @@ func simpler(s script) (all []script) {
 }
 
 func (r *rules) switches() []*bool {
-	return []*bool{&r.reuse, &r.halt, &r.straysParked, &r.limit, &r.retention, &r.onCancel, &r.remote, &r.unique, &r.chosen, &r.emits, &r.writes, &r.direct,
+	return []*bool{&r.reuse, &r.halt, &r.straysDropped, &r.limit, &r.retention, &r.onCancel, &r.remote, &r.unique, &r.chosen, &r.emits, &r.writes, &r.direct,
 		&r.ownBackoff, &r.childTakes, &r.races, &r.crowded, &r.history, &r.unparked, &r.offers}
 }
 

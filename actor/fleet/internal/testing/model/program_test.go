@@ -231,7 +231,7 @@ func (p *process) define(definition string, r rules) {
 	}
 	add(r.reuse, fleet.WithReuse())
 	add(r.halt, fleet.WithHalt())
-	add(r.straysParked, fleet.WithStraysParked())
+	add(r.straysDropped, fleet.WithStraysDropped())
 	add(r.limit, fleet.WithLimit(fleet.Limit{Running: 1}))
 	add(r.unrecorded, fleet.WithoutRecord())
 	add(r.history, fleet.WithHistory(roomyHistory))

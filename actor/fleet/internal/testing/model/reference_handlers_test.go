@@ -158,7 +158,10 @@ func (w *world) complete(x *execution) {
 // giveUp parks an event whose handler has failed.
 func (w *world) giveUp(x *execution, e *event) {
 	x.park(e)
-	if w.rulesOf(x).halt && x.status != suspended {
+	r := w.rulesOf(x)
+	isOutOfAttempts := e.attempts >= attempts && (e.do == broken || e.do == flaky)
+	mustNotBeOvertaken := r.halt || r.shape == handlers && isOutOfAttempts
+	if mustNotBeOvertaken && x.status != suspended {
 		if x.finished() {
 			x.run = run{}
 		}

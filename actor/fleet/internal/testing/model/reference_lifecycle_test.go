@@ -37,10 +37,13 @@ func (w *world) deliver(x *execution) {
 		w.deliverToRun(x, e)
 	case active, e.creates() && (!x.finished() || r.reuse):
 		w.begin(x, e)
-	case r.straysParked, (!x.finished() || r.reuse) && slices.ContainsFunc(x.events, func(o event) bool {
+	case (!x.finished() || r.reuse) && slices.ContainsFunc(x.events, func(o event) bool {
 		return o.creates() && (o.place == parked || o.replayed)
 	}):
 		x.park(e)
+	case !r.straysDropped && e.note && e.verb != call:
+		x.park(e)
+		e.isStray = true
 	default:
 		if w.dropped++; e.covered && (x.withdrew || !x.begun && x.outcome == "terminated") {
 			x.answer(e.n, "discarded")
@@ -50,7 +53,7 @@ func (w *world) deliver(x *execution) {
 }
 
 func (x *execution) park(e *event) {
-	if e.place = parked; e.kind == sent {
+	if e.place, e.isStray = parked, false; e.kind == sent {
 		x.answer(e.n, "parked")
 	}
 }

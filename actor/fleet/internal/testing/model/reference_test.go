@@ -79,6 +79,11 @@ func (w *world) moves(x *execution) (moves []move) {
 			moves = append(moves, move{func(w *world, x *execution) { w.claim(x, &x.events[i]) }, e.accepted > x.abortedUpTo})
 		}
 	}
+	for _, e := range x.events {
+		if r.retention && e.place == parked && e.isStray {
+			moves = append(moves, move{func(_ *world, x *execution) { x.take(e, "") }, true})
+		}
+	}
 	if w.hasExpired(x) && !slices.ContainsFunc(x.events, func(e event) bool {
 		return e.place == ready || e.place == backoff || e.place == later && e.kind == sent && r.reuse
 	}) {

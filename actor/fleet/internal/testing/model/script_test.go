@@ -20,7 +20,7 @@ type rules struct {
 	shape, child shape
 	onFailure    fallback
 	// The options of these names.
-	reuse, halt, straysParked, limit, retention, onCancel bool
+	reuse, halt, straysDropped, limit, retention, onCancel bool
 	// unique is for the plain sends to a job.
 	unique bool
 	// unrecorded gives a job WithoutRecord, and shared a workflow's step WithSharedCommit, which must change nothing.
@@ -161,7 +161,7 @@ func generate(seed uint64) (s script) {
 	s.shape = pick(r, handlers, handlers, handlers, job, job, job, workflow, workflow, workflow, workflow, debounce, periodic)
 	s.limit, s.remote = oneIn(5), oneIn(3)
 	if s.shape != periodic {
-		s.halt, s.straysParked, s.retention = oneIn(3) && s.shape != workflow, oneIn(5), oneIn(3)
+		s.halt, s.straysDropped, s.retention = oneIn(3) && s.shape != workflow, oneIn(5), oneIn(3)
 	}
 	if s.shape == handlers || s.shape == job {
 		s.onFailure = pick(r, "", "", "", takes, takes, declines, fails)

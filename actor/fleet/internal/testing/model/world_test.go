@@ -123,6 +123,8 @@ type event struct {
 	entered, superseded bool
 	// foundRun tells that an unfinished execution was stored when its code began.
 	foundRun bool
+	// isStray tells that it was last parked as a stray, which retention may remove.
+	isStray bool
 	// exhausted tells that OnFailure has its turn.
 	replayed, mended, exhausted, handled bool
 	// mark is the start of the child whose end it tells, or that its parent cancels at a chosen id.

@@ -159,7 +159,7 @@ func TestSendAllTxSharesItsKeysWithSingleSends(t *testing.T) {
 	if got := s.text("SELECT string_agg(execution_id,' ' ORDER BY seq) FROM quorate_inbox WHERE " + stamped); got != "c f e d b a" {
 		t.Errorf("the events are: %s", got)
 	}
-	if got := s.text("SELECT count(*) FROM quorate_sent WHERE token LIKE '~%/@%'"); got != "6" {
+	if got := s.text("SELECT count(*) FROM quorate_sent WHERE token LIKE '~%/@%' AND token NOT LIKE '%:%'"); got != "6" {
 		t.Errorf("%s keys have a link to their execution, want 6", got)
 	}
 }

@@ -101,8 +101,8 @@ func TestSQLSendWritesTheRowsOfSendTx(t *testing.T) {
 	// The tokens of a key depend on the hour, so two calls differ if that changes between them.
 	const hour = "SELECT date_trunc('hour',clock_timestamp() AT TIME ZONE 'UTC')::text"
 	const written = `SELECT (SELECT concat_ws(' ',definition_id,execution_id,slot,due,name,event::jsonb-'id'-'created_time'-'meta',` +
-		`event::jsonb->'meta'=jsonb_build_object('quorate_transaction',extract(epoch FROM pg_postmaster_start_time())::bigint||'/'||pg_current_xact_id()))` +
-		` FROM quorate_inbox)||(SELECT string_agg(token,' ' ORDER BY token) FROM quorate_sent WHERE token LIKE '~%')` // the tokens of keys
+		`(event::jsonb->'meta')-'quorate_once'=jsonb_build_object('quorate_transaction',extract(epoch FROM pg_postmaster_start_time())::bigint||'/'||pg_current_xact_id()))` +
+		` FROM quorate_inbox)||(SELECT string_agg(token,' ' ORDER BY token) FROM quorate_sent WHERE token LIKE '~%' AND token NOT LIKE '%:%')` // the tokens of keys, without those of kinds
 	rowsOf := func(send func(pgx.Tx) error) (rows string) {
 		tx := s.begin()
 		must(t, send(tx))

@@ -95,7 +95,7 @@ func (s shift) defineRuns(jobs *method) {
 // defineCarts defines handlers. The kind of an event says what becomes of its execution.
 func (s shift) defineCarts(jobs *method) {
 	type step = fleet.Step[struct{}]
-	carts := fleet.Define[struct{}](s.Fleet, s.definitionOf("cart/"), fleet.WithHalt(), fleet.WithStraysParked(), fleet.WithTrace(), fleet.WithRetryPause(never))
+	carts := fleet.Define[struct{}](s.Fleet, s.definitionOf("cart/"), fleet.WithHalt(), fleet.WithTrace(), fleet.WithRetryPause(never))
 	on := func(kind string, handle func(*step) error, opts ...fleet.Option) {
 		fleet.On(carts, kind, func(_ context.Context, c *step, _ input) error { return handle(c) }, opts...)
 	}

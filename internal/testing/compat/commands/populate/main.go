@@ -19,6 +19,7 @@ import (
 	"github.com/quorate/quorate/actor"
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/store"
+	"github.com/quorate/quorate/store/engine"
 	"github.com/quorate/quorate/store/sqlite"
 )
 
@@ -119,7 +120,7 @@ func (s shift) addCarts() {
 		s.await(id, c.holds)
 	}
 	s.await("job/failed-child", has(store.StatusFailed))
-	s.send("cart/done", "resting", "") // It comes too late.
+	s.sendStray("cart/done", "resting")
 	s.await("cart/done", isParked)
 	s.start("cart/suspended", "")
 	s.await("cart/suspended", has(store.StatusRunning))
@@ -170,6 +171,16 @@ func (s shift) start(name, fate string, opts ...fleet.SendOption) {
 
 func (s shift) send(name, kind, fate string, opts ...fleet.SendOption) {
 	s.stored(s.Send(s, s.definitionOf(name), s.id(name), kind, input{fate}, opts...))
+}
+
+// sendStray parks an event as a stray. No option asks every release to do that.
+func (s shift) sendStray(name, kind string) {
+	s.send(name, kind, "", fleet.At(time.Now().Add(never)))
+	_, err := s.Store().Sync().Engine().Exec(s, []engine.Statement{{
+		SQL:  `UPDATE quorate_inbox SET due=0,parked=1,attempts=1,was_due=?,error=? WHERE execution_id=? AND due>0`,
+		Args: []engine.Value{engine.Int(time.Now().UnixMilli()), engine.Text(fleet.ErrStray.Error()), engine.Text(s.id(name))},
+	}})
+	check(err)
 }
 
 func (s shift) stored(write *actor.DoneFuture) {

@@ -8810,6 +8810,41 @@ WHERE due>0 AND parked=0 AND due<=?
 ORDER BY due,seq
 LIMIT ?;
 
+-- events with keys
+SELECT q.seq AS seq,q.execution_id AS id,
+  CASE
+    WHEN CASE
+      WHEN strpos(CAST(q.event AS TEXT),'"quorate_once"')>0
+        THEN quorate_json(quorate_json(CAST(q.event AS TEXT),'meta'),'quorate_once') IS NOT NULL
+      ELSE false
+    END
+      THEN quorate_json(quorate_json(CAST(q.event AS TEXT),'meta'),'quorate_once')
+  END AS held,
+  CASE
+    WHEN CASE
+      WHEN q.slot>=0 AND strpos(q.event,',"kind":"start",') BETWEEN 1 AND strpos(substr(q.event,2,200),chr(123)) THEN true
+      WHEN strpos(CAST(q.event AS TEXT),'"start"')>0 THEN coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+      ELSE false
+    END
+      THEN 1
+    ELSE 0
+  END AS starts
+FROM quorate_inbox q CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+WHERE q.seq<?1
+ORDER BY q.seq DESC
+LIMIT ?2;
+
+-- expire dead letter
+DELETE
+FROM quorate_inbox
+WHERE seq=?1
+  AND parked+0=?2
+  AND definition_id||''=?3
+  AND substr(error,1,length(?4))=?4
+  AND was_due>0
+  AND was_due<?5
+  AND was_due*1000<?6;
+
 -- expire earlier jobs
 DELETE
 FROM quorate_history
@@ -8822,6 +8857,33 @@ WHERE ctid=ANY(
     LIMIT ?6 FOR UPDATE SKIP LOCKED
   )
 );
+
+-- expired dead letters
+SELECT count(*) AS n,max(seq) AS last
+FROM (
+  SELECT seq AS seq,
+    CASE
+      WHEN definition_id||''=?3 AND substr(error,1,length(?4))=?4 AND was_due>0 AND was_due<?5 AND was_due*1000<?6 THEN 'expired'
+    END AS id
+  FROM quorate_inbox CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+  WHERE parked=1 AND seq>?1
+  ORDER BY seq
+  LIMIT ?2
+) q;
+
+-- expired dead letters
+SELECT seq AS seq,id AS id
+FROM (
+  SELECT seq AS seq,
+    CASE
+      WHEN definition_id||''=?3 AND substr(error,1,length(?4))=?4 AND was_due>0 AND was_due<?5 AND was_due*1000<?6 THEN 'expired'
+    END AS id
+  FROM quorate_inbox CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+  WHERE parked=1 AND seq>?1
+  ORDER BY seq
+  LIMIT ?2
+) q
+WHERE id=?7;
 
 -- expired earlier jobs
 SELECT finished AS finished
@@ -10284,7 +10346,7 @@ SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS
 FROM quorate_inbox q
 WHERE name IS NULL AND due+parked>0 AND (definition_id,seq)>(substr(?4,2),?3) AND definition_id<=substr(?4,2)
 ORDER BY definition_id,q.seq
-LIMIT 988;
+LIMIT 987;
 
 -- jobs in a state
 SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS id,
@@ -10342,7 +10404,7 @@ SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS
 FROM quorate_inbox q
 WHERE name IS NULL AND due+parked>0 AND (definition_id,seq)>(substr(?4,2),?3) AND definition_id<=substr(?4,2)
 ORDER BY definition_id,q.seq
-LIMIT 991;
+LIMIT 990;
 
 -- jobs in a state
 SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS id,
@@ -11257,7 +11319,7 @@ WHERE name IS NULL
   AND ((CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END),seq)>(4,?3)
   AND (CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END)<=4
 ORDER BY (CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END),q.seq
-LIMIT 992;
+LIMIT 991;
 
 -- jobs in a state
 SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS id,
@@ -11464,6 +11526,9 @@ WHERE (SELECT 1 FROM executions e WHERE e.id=w.id LIMIT 1)=1;
 WITH w(id,a,b) AS (VALUES (?,?,?))
 SELECT s.token AS token,w.id AS id
 FROM w CROSS JOIN LATERAL (SELECT token FROM quorate_sent WHERE token>=w.a AND token<w.b OFFSET 0) s;
+
+-- keys to renew
+SELECT token AS token FROM quorate_sent WHERE token>=?1 AND token<?2 ORDER BY token LIMIT ?3;
 
 -- label
 WITH w(id,token,name,value) AS (SELECT unnest((SELECT ?)),unnest(?),unnest(?),unnest(?))
@@ -13679,6 +13744,22 @@ WHERE executions.id=ANY(ARRAY[w.id])
   )
 RETURNING executions.id;
 
+-- renew keys
+WITH w(token,old) AS (SELECT unnest((SELECT ?)),unnest(?))
+INSERT INTO quorate_sent(token)
+SELECT w.token
+FROM w
+WHERE (SELECT 1 FROM quorate_sent s WHERE s.token=w.old LIMIT 1)=1
+ON CONFLICT(token) DO NOTHING;
+
+-- renew keys
+WITH w(token,old) AS (VALUES (?,?))
+INSERT INTO quorate_sent(token)
+SELECT w.token
+FROM w
+WHERE (SELECT 1 FROM quorate_sent s WHERE s.token=w.old LIMIT 1)=1
+ON CONFLICT(token) DO NOTHING;
+
 -- replay
 WITH w AS (
   DELETE
@@ -14277,45 +14358,51 @@ SELECT ?1,?2,?3,?4,?5,
   concat(?6::text,extract(epoch FROM pg_postmaster_start_time())::bigint,'/'::text,pg_current_xact_id(),'"}}'::text);
 
 -- send
-WITH t AS (INSERT INTO quorate.quorate_sent(token) VALUES(?7) ON CONFLICT(token) DO NOTHING RETURNING token)
-INSERT INTO quorate.quorate_inbox(definition_id,execution_id,slot,due,name,event)
-SELECT ?1,?2,?3,?4,?5,
-  concat(?6::text,extract(epoch FROM pg_postmaster_start_time())::bigint,'/'::text,pg_current_xact_id(),'"}}'::text)
-FROM t
-WHERE t.token=?7;
-
--- send
-WITH t AS (INSERT INTO quorate_sent(token) SELECT unnest((SELECT $7::text)::text[]) ON CONFLICT(token) DO NOTHING RETURNING token)
+WITH w AS MATERIALIZED (
+  SELECT *
+  FROM unnest(
+    (SELECT $2::text)::text[],(SELECT $3::text)::bigint[],(SELECT $4::text)::bigint[],
+      string_to_array(
+        (
+          SELECT left(
+            replace(
+              $5::text||chr(10),'"quorate_transaction":"'||'"}}'||chr(10),
+                '"quorate_transaction":"'||extract(
+                  epoch FROM pg_postmaster_start_time()
+                )::bigint::text||'/'||pg_current_xact_id()::text||'"}}'||chr(10)
+            ),
+              -1
+          )
+        ),
+          chr(10)
+      ),
+      (SELECT $6::text)::text[],(SELECT $7::text)::text[],(SELECT $8::text)::text[]
+  ) WITH ORDINALITY e(id,slot,due,event,token,own,other,place)
+),
+  t AS (INSERT INTO quorate_sent(token) SELECT unnest((SELECT $9::text)::text[]) ON CONFLICT(token) DO NOTHING RETURNING token),
+  k AS (
+    INSERT INTO quorate_sent(token)
+    SELECT unnest(ARRAY[w.own,w.other])
+    FROM w
+    WHERE (CASE WHEN w.token IN (SELECT t.token FROM t) THEN 1 ELSE 0 END)+coalesce(
+      (
+        SELECT 1
+        FROM quorate_sent s
+        WHERE s.token>substr(w.own,1,length(w.own)-17)||':' AND s.token<substr(w.own,1,length(w.own)-17)||';'
+        ORDER BY s.token
+        LIMIT 1
+      ),
+        0
+    )>0
+    ORDER BY w.own
+    ON CONFLICT(token) DO NOTHING
+    RETURNING token
+  )
 INSERT INTO quorate_inbox(definition_id,execution_id,slot,due,event)
 SELECT $1::text,id,slot,due,event
-FROM unnest(
-  (SELECT $2::text)::text[],(SELECT $3::text)::bigint[],(SELECT $4::text)::bigint[],
-    string_to_array(
-      (
-        SELECT left(
-          replace(
-            $5::text||chr(10),'"quorate_transaction":"'||'"}}'||chr(10),
-              '"quorate_transaction":"'||extract(
-                epoch FROM pg_postmaster_start_time()
-              )::bigint::text||'/'||pg_current_xact_id()::text||'"}}'||chr(10)
-          ),
-            -1
-        )
-      ),
-        chr(10)
-    ),
-    (SELECT $6::text)::text[]
-) WITH ORDINALITY e(id,slot,due,event,token,place)
-WHERE (e.token IN (SELECT t.token FROM t)) IS TRUE
+FROM w
+WHERE (w.own IN (SELECT k.token FROM k)) IS TRUE
 ORDER BY place;
-
--- send
-WITH t AS (INSERT INTO quorate_sent(token) VALUES(?7) ON CONFLICT(token) DO NOTHING RETURNING token)
-INSERT INTO quorate_inbox(definition_id,execution_id,slot,due,name,event)
-SELECT ?1,?2,?3,?4,?5,
-  concat(?6::text,extract(epoch FROM pg_postmaster_start_time())::bigint,'/'::text,pg_current_xact_id(),'"}}'::text)
-FROM t
-WHERE t.token=?7;
 
 -- send
 WITH w(definition,target,slot,due,name,event) AS (SELECT unnest((SELECT ?)),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?))
@@ -14592,6 +14679,216 @@ FROM h
 UNION ALL
 SELECT NULL,e.seq
 FROM e;
+
+-- send
+WITH w(n,token,own,other,definition,target,slot,due,name,event) AS (
+  SELECT unnest((SELECT ?)),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?)
+),
+  k AS (
+    INSERT INTO quorate_sent(token)
+    SELECT unnest(ARRAY[w.own,w.other])
+    FROM w
+    WHERE (SELECT count(*) FROM quorate_sent s WHERE s.token=w.token AND s.tx=pg_current_xact_id() AND age(s.xmin)<=0)+coalesce(
+      (
+        SELECT 1
+        FROM quorate_sent s
+        WHERE s.token>substr(w.own,1,length(w.own)-17)||':' AND s.token<substr(w.own,1,length(w.own)-17)||';'
+        ORDER BY s.token
+        LIMIT 1
+      ),
+        0
+    )>0
+    ORDER BY w.own
+    ON CONFLICT(token) DO NOTHING
+    RETURNING token
+  )
+INSERT INTO quorate_inbox(definition_id,execution_id,slot,due,name,event)
+SELECT w.definition,w.target,w.slot,w.due,w.name,
+  CASE
+    WHEN w.due=1
+      THEN replace(
+        w.event,'"quorate_snapshot":""',
+          '"quorate_snapshot":"'||extract(
+            epoch FROM pg_postmaster_start_time()
+          )::bigint::text||'/'||pg_current_snapshot()::text||'"'
+      )
+    ELSE w.event
+  END
+FROM w
+WHERE (w.own IN (SELECT k.token FROM k)) IS TRUE
+ORDER BY w.n
+RETURNING seq;
+
+-- send
+WITH w(n,token,own,other,definition,target,slot,due,name,event) AS (VALUES (?,?,?,?,?,?,?,?,?,?)),
+  k AS (
+    INSERT INTO quorate_sent(token)
+    SELECT unnest(ARRAY[w.own,w.other])
+    FROM w
+    WHERE (SELECT count(*) FROM quorate_sent s WHERE s.token=w.token AND s.tx=pg_current_xact_id() AND age(s.xmin)<=0)+coalesce(
+      (
+        SELECT 1
+        FROM quorate_sent s
+        WHERE s.token>substr(w.own,1,length(w.own)-17)||':' AND s.token<substr(w.own,1,length(w.own)-17)||';'
+        ORDER BY s.token
+        LIMIT 1
+      ),
+        0
+    )>0
+    ORDER BY w.own
+    ON CONFLICT(token) DO NOTHING
+    RETURNING token
+  )
+INSERT INTO quorate_inbox(definition_id,execution_id,slot,due,name,event)
+SELECT w.definition,w.target,w.slot,w.due,w.name,
+  CASE
+    WHEN w.due=1
+      THEN replace(
+        w.event,'"quorate_snapshot":""',
+          '"quorate_snapshot":"'||extract(
+            epoch FROM pg_postmaster_start_time()
+          )::bigint::text||'/'||pg_current_snapshot()::text||'"'
+      )
+    ELSE w.event
+  END
+FROM w
+WHERE (w.own IN (SELECT k.token FROM k)) IS TRUE
+ORDER BY w.n
+RETURNING seq;
+
+-- send
+WITH w(own,other,request) AS (SELECT unnest((SELECT ?)),unnest(?),unnest(?)),
+  h AS MATERIALIZED (
+    SELECT w.own,w.other,
+      coalesce(
+        (
+          SELECT substr(r.token,length(w.own)+1)
+          FROM quorate_sent r
+          WHERE r.token>w.own||'=' AND r.token<w.own||'>'
+          ORDER BY r.token
+          LIMIT 1
+        ),
+          w.request
+      ) AS request
+    FROM w
+    WHERE (SELECT 1 FROM quorate_sent s WHERE s.token=w.own LIMIT 1)=1
+  ),
+  i AS (
+    INSERT INTO quorate_sent(token)
+    SELECT unnest(ARRAY[h.own||h.request,h.other||h.request])
+    FROM h
+    ON CONFLICT(token) DO NOTHING
+    RETURNING token
+  )
+SELECT h.own||h.request AS quorate_request
+FROM h;
+
+-- send
+WITH w(own,other,request) AS (VALUES (?,?,?)),
+  h AS MATERIALIZED (
+    SELECT w.own,w.other,
+      coalesce(
+        (
+          SELECT substr(r.token,length(w.own)+1)
+          FROM quorate_sent r
+          WHERE r.token>w.own||'=' AND r.token<w.own||'>'
+          ORDER BY r.token
+          LIMIT 1
+        ),
+          w.request
+      ) AS request
+    FROM w
+    WHERE (SELECT 1 FROM quorate_sent s WHERE s.token=w.own LIMIT 1)=1
+  ),
+  i AS (
+    INSERT INTO quorate_sent(token)
+    SELECT unnest(ARRAY[h.own||h.request,h.other||h.request])
+    FROM h
+    ON CONFLICT(token) DO NOTHING
+    RETURNING token
+  )
+SELECT h.own||h.request AS quorate_request
+FROM h;
+
+-- send
+WITH w(token,own,other) AS (VALUES (?7::text,?10::text,?11::text)),
+  t AS (INSERT INTO quorate.quorate_sent(token) VALUES(?7::text) ON CONFLICT(token) DO NOTHING RETURNING token),
+  k AS (
+    INSERT INTO quorate.quorate_sent(token)
+    SELECT unnest(ARRAY[w.own,w.other])
+    FROM w
+    WHERE (SELECT count(*) FROM t WHERE t.token=w.token)+coalesce(
+      (
+        SELECT 1
+        FROM quorate.quorate_sent s
+        WHERE s.token>substr(w.own,1,length(w.own)-17)||':' AND s.token<substr(w.own,1,length(w.own)-17)||';'
+        ORDER BY s.token
+        LIMIT 1
+      ),
+        0
+    )>0
+    ORDER BY w.own
+    ON CONFLICT(token) DO NOTHING
+    RETURNING token
+  )
+INSERT INTO quorate.quorate_inbox(definition_id,execution_id,slot,due,name,event)
+SELECT ?1,?2,?3,?4,?5,
+  concat(?6::text,extract(epoch FROM pg_postmaster_start_time())::bigint,'/'::text,pg_current_xact_id(),'"}}'::text)
+FROM w
+WHERE (w.own IN (SELECT k.token FROM k)) IS TRUE;
+
+-- send
+WITH w(token,own,other) AS (VALUES (?7::text,?10::text,?11::text)),
+  t AS (INSERT INTO quorate.quorate_sent(token) VALUES(?7::text) ON CONFLICT(token) DO NOTHING RETURNING token),
+  k AS (
+    INSERT INTO quorate.quorate_sent(token)
+    SELECT unnest(ARRAY[w.own,w.other])
+    FROM w
+    WHERE (SELECT count(*) FROM t WHERE t.token=w.token)+coalesce(
+      (
+        SELECT 1
+        FROM quorate.quorate_sent s
+        WHERE s.token>substr(w.own,1,length(w.own)-17)||':' AND s.token<substr(w.own,1,length(w.own)-17)||';'
+        ORDER BY s.token
+        LIMIT 1
+      ),
+        0
+    )>0
+    ORDER BY w.own
+    ON CONFLICT(token) DO NOTHING
+    RETURNING token
+  )
+INSERT INTO quorate.quorate_inbox(definition_id,execution_id,slot,due,name,event)
+SELECT ?1,?2,?3,?4,?5,?6::text
+FROM w
+WHERE (w.own IN (SELECT k.token FROM k)) IS TRUE;
+
+-- send
+WITH w(token,own,other) AS (VALUES (?7::text,?10::text,?11::text)),
+  t AS (INSERT INTO quorate_sent(token) VALUES(?7::text) ON CONFLICT(token) DO NOTHING RETURNING token),
+  k AS (
+    INSERT INTO quorate_sent(token)
+    SELECT unnest(ARRAY[w.own,w.other])
+    FROM w
+    WHERE (SELECT count(*) FROM t WHERE t.token=w.token)+coalesce(
+      (
+        SELECT 1
+        FROM quorate_sent s
+        WHERE s.token>substr(w.own,1,length(w.own)-17)||':' AND s.token<substr(w.own,1,length(w.own)-17)||';'
+        ORDER BY s.token
+        LIMIT 1
+      ),
+        0
+    )>0
+    ORDER BY w.own
+    ON CONFLICT(token) DO NOTHING
+    RETURNING token
+  )
+INSERT INTO quorate_inbox(definition_id,execution_id,slot,due,name,event)
+SELECT ?1,?2,?3,?4,?5,
+  concat(?6::text,extract(epoch FROM pg_postmaster_start_time())::bigint,'/'::text,pg_current_xact_id(),'"}}'::text)
+FROM w
+WHERE (w.own IN (SELECT k.token FROM k)) IS TRUE;
 
 -- sent
 INSERT INTO quorate_sent(token) VALUES (?) ON CONFLICT(token) DO NOTHING;

@@ -6810,6 +6810,46 @@ LIMIT 5000;
 -- events that fell due
 SELECT seq AS seq FROM quorate_inbox WHERE due>0 AND parked=0 AND due<=? ORDER BY due,seq LIMIT ?;
 
+-- events with keys
+SELECT q.seq AS seq,q.execution_id AS id,
+  CASE
+    WHEN CASE
+      WHEN instr(CAST(q.event AS TEXT),'"quorate_once"')>0
+        THEN CASE
+          WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."meta"."quorate_once"')
+        END IS NOT NULL
+      ELSE false
+    END
+      THEN CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."meta"."quorate_once"') END
+  END AS held,
+  CASE
+    WHEN CASE
+      WHEN q.slot>=0 AND instr(q.event,',"kind":"start",') BETWEEN 1 AND instr(substr(q.event,2,200),char(123)) THEN true
+      WHEN instr(CAST(q.event AS TEXT),'"start"')>0
+        THEN coalesce(
+          CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
+        )
+      ELSE false
+    END
+      THEN 1
+    ELSE 0
+  END AS starts
+FROM quorate_inbox q
+WHERE q.seq<?1
+ORDER BY q.seq DESC
+LIMIT ?2;
+
+-- expire dead letter
+DELETE
+FROM quorate_inbox
+WHERE seq=?1
+  AND parked+0=?2
+  AND definition_id||''=?3
+  AND substr(error,1,length(?4))=?4
+  AND was_due>0
+  AND was_due<?5
+  AND was_due*1000<?6;
+
 -- expire earlier jobs
 DELETE
 FROM quorate_history
@@ -6820,6 +6860,33 @@ WHERE rowid IN (
   ORDER BY finished
   LIMIT ?6
 );
+
+-- expired dead letters
+SELECT count(*) AS n,max(seq) AS last
+FROM (
+  SELECT seq AS seq,
+    CASE
+      WHEN definition_id||''=?3 AND substr(error,1,length(?4))=?4 AND was_due>0 AND was_due<?5 AND was_due*1000<?6 THEN 'expired'
+    END AS id
+  FROM quorate_inbox
+  WHERE parked=1 AND seq>?1
+  ORDER BY seq
+  LIMIT ?2
+) q;
+
+-- expired dead letters
+SELECT seq AS seq,id AS id
+FROM (
+  SELECT seq AS seq,
+    CASE
+      WHEN definition_id||''=?3 AND substr(error,1,length(?4))=?4 AND was_due>0 AND was_due<?5 AND was_due*1000<?6 THEN 'expired'
+    END AS id
+  FROM quorate_inbox
+  WHERE parked=1 AND seq>?1
+  ORDER BY seq
+  LIMIT ?2
+) q
+WHERE id=?7;
 
 -- expired earlier jobs
 SELECT finished AS finished
@@ -8413,7 +8480,7 @@ SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS
 FROM quorate_inbox q
 WHERE name IS NULL AND due+parked>0 AND definition_id=substr(?4,2) AND seq>?3
 ORDER BY q.definition_id,q.seq
-LIMIT 988;
+LIMIT 987;
 
 -- jobs in a state
 SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS id,
@@ -8476,7 +8543,7 @@ SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS
 FROM quorate_inbox q
 WHERE name IS NULL AND due+parked>0 AND definition_id=substr(?4,2) AND seq>?3
 ORDER BY q.definition_id,q.seq
-LIMIT 991;
+LIMIT 990;
 
 -- jobs in a state
 SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS id,
@@ -9466,7 +9533,7 @@ WHERE name IS NULL
   AND seq>?3
   AND (CASE WHEN parked=1 THEN 4 WHEN instr(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END)=4
 ORDER BY q.definition_id,q.seq
-LIMIT 992;
+LIMIT 991;
 
 -- jobs in a state
 SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS id,
@@ -9638,6 +9705,9 @@ WITH w(id,a,b) AS (VALUES (?,?,?))
 SELECT s.token AS token,w.id AS id
 FROM w CROSS JOIN quorate_sent s
 WHERE s.token>=w.a AND s.token<w.b;
+
+-- keys to renew
+SELECT token AS token FROM quorate_sent WHERE token>=?1 AND token<?2 ORDER BY token LIMIT ?3;
 
 -- label
 INSERT INTO quorate_labels(execution_id,name,value)
@@ -11628,6 +11698,14 @@ SET version=w.stored,quorate_before=executions.commit_token,commit_token=w.token
 FROM w
 WHERE executions.id=w.id AND (w.at=executions.version||':'||executions.commit_token OR w.at=executions.version);
 
+-- renew keys
+WITH w(token,old) AS (VALUES (?,?))
+INSERT INTO quorate_sent(token)
+SELECT w.token
+FROM w
+WHERE (SELECT 1 FROM quorate_sent s WHERE s.token=w.old LIMIT 1)=1
+ON CONFLICT(token) DO NOTHING;
+
 -- replay
 DELETE FROM quorate_inbox WHERE parked+0=1 AND seq IN (?);
 
@@ -12145,11 +12223,6 @@ INSERT INTO quorate_inbox(definition_id,execution_id,slot,due,event) VALUES (?,?
 
 -- send
 INSERT INTO quorate_inbox(definition_id,execution_id,slot,due,name,event)
-SELECT ?1,?2,?3,?4,?5,?6
-WHERE NOT EXISTS(SELECT 1 FROM quorate_sent WHERE token=?7);
-
--- send
-INSERT INTO quorate_inbox(definition_id,execution_id,slot,due,name,event)
 SELECT ?3,?4,?5,?6,?7,?8
 WHERE NOT EXISTS(SELECT 1 FROM quorate_sent WHERE token=?2);
 
@@ -12158,9 +12231,6 @@ INSERT INTO quorate_inbox(definition_id,execution_id,slot,due,name,event) SELECT
 
 -- send
 INSERT INTO quorate_inbox(definition_id,execution_id,slot,due,name,event) VALUES (?,?,?,?,?,?);
-
--- send
-INSERT INTO quorate_sent(token) VALUES(?1) ON CONFLICT(token) DO NOTHING;
 
 -- send
 WITH w(n,id,definition,target,slot,due,name,event) AS (VALUES (?,?,?,?,?,?,?,?))
@@ -12202,6 +12272,45 @@ WHERE coalesce(
 ORDER BY w.n;
 
 -- send
+WITH w(n,token,own,other,definition,target,slot,due,name,event) AS (VALUES (?,?,?,?,?,?,?,?,?,?))
+INSERT INTO quorate_inbox(definition_id,execution_id,slot,due,name,event)
+SELECT w.definition,w.target,w.slot,w.due,w.name,w.event
+FROM w
+WHERE NOT EXISTS(SELECT 1 FROM quorate_sent s WHERE s.token=w.own)
+  AND (
+    NOT EXISTS(SELECT 1 FROM quorate_sent s WHERE s.token=w.token)
+      OR coalesce(
+        (
+          SELECT 1
+          FROM quorate_sent s
+          WHERE s.token>substr(w.own,1,length(w.own)-17)||':' AND s.token<substr(w.own,1,length(w.own)-17)||';'
+          ORDER BY s.token
+          LIMIT 1
+        ),
+          0
+      )=1
+  )
+ORDER BY w.n;
+
+-- send
+WITH w(own,other,request) AS (VALUES (?,?,?)),
+  h AS (
+    SELECT w.own,w.other,coalesce(substr(min(r.token),length(w.own)+1),w.request) AS request
+    FROM w JOIN quorate_sent s ON s.token=w.own LEFT JOIN quorate_sent r ON r.token>w.own||'=' AND r.token<w.own||'>'
+    GROUP BY w.own,w.other,w.request
+  )
+INSERT INTO quorate_sent(token)
+SELECT h.own||h.request
+FROM h
+UNION ALL
+SELECT h.other||h.request
+FROM h
+WHERE true
+ON CONFLICT(token) DO UPDATE
+SET token=excluded.token
+RETURNING token AS quorate_request;
+
+-- send
 WITH w(token,next,later,own) AS (VALUES (?,?,?,?)),
   h AS (
     SELECT w.later,coalesce(substr(coalesce(min(n.token),min(t.token)),length(w.token)+1),w.own) AS holder
@@ -12220,6 +12329,52 @@ WHERE true
 ON CONFLICT(token) DO UPDATE
 SET token=excluded.token
 RETURNING token AS quorate_receipt;
+
+-- send
+WITH w(token,second,link,own,other) AS (VALUES (?,?,?,?,?))
+INSERT INTO quorate_sent(token)
+SELECT w.own
+FROM w
+WHERE (
+  NOT EXISTS(SELECT 1 FROM quorate_sent s WHERE s.token=w.token)
+    OR coalesce(
+      (
+        SELECT 1
+        FROM quorate_sent s
+        WHERE s.token>substr(w.own,1,length(w.own)-17)||':' AND s.token<substr(w.own,1,length(w.own)-17)||';'
+        ORDER BY s.token
+        LIMIT 1
+      ),
+        0
+    )=1
+)
+UNION ALL
+SELECT w.other
+FROM w
+WHERE (
+  NOT EXISTS(SELECT 1 FROM quorate_sent s WHERE s.token=w.token)
+    OR coalesce(
+      (
+        SELECT 1
+        FROM quorate_sent s
+        WHERE s.token>substr(w.own,1,length(w.own)-17)||':' AND s.token<substr(w.own,1,length(w.own)-17)||';'
+        ORDER BY s.token
+        LIMIT 1
+      ),
+        0
+    )=1
+)
+UNION ALL
+SELECT w.token
+FROM w
+UNION ALL
+SELECT w.second
+FROM w
+UNION ALL
+SELECT w.link
+FROM w
+WHERE true
+ON CONFLICT(token) DO NOTHING;
 
 -- sent
 INSERT INTO quorate_sent(token) VALUES (?) ON CONFLICT(token) DO NOTHING;

@@ -1,0 +1,57 @@
+package lifecycle
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"github.com/quorate/quorate/actor/fleet/internal/format/record"
+	"github.com/quorate/quorate/actor/fleet/internal/format/runlog"
+	"github.com/quorate/quorate/store"
+)
+
+// MissedByRun returns those of the events that were parked as strays of the failed run x, and that its retry or restart
+// receives. They are in the order in which they arrived. journal is that of x, and is not empty.
+func MissedByRun(x *store.Execution, journal []*runlog.Entry, events []*store.InboxEntry) (missed []*store.InboxEntry) {
+	wasKept := make(map[string]bool)
+	for _, entry := range journal {
+		if entry.Kind == runlog.Message {
+			wasKept[entry.Event] = true
+		}
+	}
+	began := time.UnixMicro(journal[0].Began)
+	for _, e := range events {
+		isMessage := e.Event.Kind != record.StartKind && !record.IsCall(&e.Event)
+		mayBeOfEarlierRun := record.IsReusable(x) && !wasKept[e.Event.ID] && arrivalOf(e).Before(began)
+		if IsParkedStray(e) && isMessage && !mayBeOfEarlierRun {
+			missed = append(missed, e)
+		}
+	}
+	slices.SortStableFunc(missed, func(a, b *store.InboxEntry) int {
+		// Times may be equal. The run has had the messages of its journal before those that came after its end.
+		return cmp.Or(arrivalOf(a).Compare(arrivalOf(b)), trueFirst(wasKept[a.Event.ID], wasKept[b.Event.ID]))
+	})
+	return missed
+}
+
+// IsParkedStray reports whether an event was parked with the decision [ParkStray].
+func IsParkedStray(e *store.InboxEntry) bool {
+	return e.Parked && record.ReasonIn(e.Error) == record.Stray
+}
+
+func arrivalOf(e *store.InboxEntry) time.Time {
+	if e.At.After(e.Event.CreatedTime) {
+		return e.At
+	}
+	return e.Event.CreatedTime
+}
+
+func trueFirst(a, b bool) int {
+	switch {
+	case a == b:
+		return 0
+	case a:
+		return -1
+	}
+	return 1
+}

@@ -26,15 +26,15 @@ type Message struct {
 // twice should deduplicate by its ID.
 type Publisher func(ctx context.Context, messages []Message) error
 
-// Publisher registers the function that delivers the messages published to target. Each process calls it with
-// a batch of all waiting messages. A process makes one call at a time, unless a call takes more than a
-// second.
+// Publisher registers the function that delivers the messages published to target. Each call has up to 100 messages
+// of one execution, and runs in the trace that has published them. Calls for different executions run concurrently.
+// For a broker that needs larger batches, see [WithMixedBatches].
 //
 // Messages from one execution to one target are delivered in order, by one process at a time. If a message is
 // parked, the execution's later messages are still delivered.
 //
-// If a batch fails, its messages are delivered one per call, concurrently for different executions. A message
-// that fails again is retried with backoff, and blocks only the later messages of the same execution.
+// If a call with several messages fails, they are delivered one per call. A message that fails on its own is retried
+// with backoff, and blocks only the later messages of the same execution.
 //
 // Publisher accepts the options for retries, timeouts and priority. [WithConcurrency] limits the number of
 // executions whose messages are being delivered, 256 by default. Publisher panics if the target is empty or
@@ -49,6 +49,16 @@ func (f *Fleet) Publisher(target string, publish Publisher, opts ...Option) {
 	must("publisher "+target, err)
 	preset(&o.concurrency, 256)
 	d := f.newDefinition(record.PublisherPrefix+target, o)
-	d.worker.Publisher, d.worker.NewExecutor = true, publishing.Define(target, o.policy(), publish)
+	d.worker.Publisher, d.worker.NewExecutor = true, publishing.Define(target, o.policy(), o.mixedBatches, publish)
 	f.define(d)
+}
+
+// WithMixedBatches gives each call of a [Publisher] the waiting messages of all executions. A process then makes one call
+// at a time, unless a call takes more than a second. Pass the option to [Fleet.Publisher].
+//
+// Use it for a broker that accepts a whole batch in one request and ignores duplicates. The executions in a call share
+// its fate: they all wait for a slow call, and get their messages again after a failed one. The call runs in the trace
+// of only one of them.
+func WithMixedBatches() Option {
+	return func(o *options) { o.at(ofPublisher, "WithMixedBatches", true); o.mixedBatches = true }
 }

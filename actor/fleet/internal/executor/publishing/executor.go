@@ -30,9 +30,13 @@ type message interface {
 	}
 }
 
-// Define returns the function that creates the executor for each task of a publisher.
-func Define[M message](target string, policy attempt.Policy, publish func(context.Context, []M) error) func(*invoke.Task) attempt.Executor {
-	pub := &publisher[M]{target: target, policy: policy, publish: publish}
+// maxMessages is how many messages of one execution a call has at most.
+const maxMessages = 100
+
+// Define returns the function that creates the executor for each task of a publisher. With mixes, a call may have the
+// messages of several executions and traces.
+func Define[M message](target string, policy attempt.Policy, mixes bool, publish func(context.Context, []M) error) func(*invoke.Task) attempt.Executor {
+	pub := &publisher[M]{target: target, policy: policy, mixes: mixes, publish: publish}
 	return func(task *invoke.Task) attempt.Executor { return &executor[M]{task: task, publisher: pub} }
 }
 
@@ -75,20 +79,48 @@ func (ex *executor[M]) Handle(events []*store.InboxEntry) attempt.Outcome {
 	if end := slices.IndexFunc(events, isNoMessage); end > 0 {
 		events = events[:end]
 	}
+	var out attempt.Outcome
+	began := time.Now()
+	for out.Handled < len(events) {
+		delivered, err := ex.deliver(ex.nextCall(events[out.Handled:]))
+		out.Handled, out.Err = out.Handled+delivered, err
+		// The calls share one commit, for which the first does not wait long.
+		if err != nil || time.Since(began) > maxCommitDelay || !ex.task.Host.MayStart() {
+			break
+		}
+	}
+	ex.delivered = events[:out.Handled]
+	return out
+}
+
+// maxCommitDelay is how long a task goes on making calls, and so bounds what a crash repeats.
+const maxCommitDelay = 100 * time.Millisecond
+
+// nextCall returns the first events, which go into one call. The call runs within the span that has published them.
+func (ex *executor[M]) nextCall(events []*store.InboxEntry) []*store.InboxEntry {
+	events = events[:min(len(events), maxMessages)]
+	span := record.TraceOf(&events[0].Event)
+	hasOtherSpan := func(e *store.InboxEntry) bool { return record.TraceOf(&e.Event) != span }
+	if end := slices.IndexFunc(events, hasOtherSpan); end > 0 && !ex.publisher.mixes {
+		return events[:end]
+	}
+	return events
+}
+
+// deliver returns how many of the events were delivered, and the error of the next one.
+func (ex *executor[M]) deliver(events []*store.InboxEntry) (delivered int, err error) {
 	messages := make([]M, len(events))
 	for i, e := range events {
 		messages[i] = M{ID: e.Event.ID, Execution: ex.task.ID, Data: e.Event.Data}
 	}
 	call := ex.task.Start(ex.publisher.target, ex.deliveryTimeout(len(events)), events[0], record.Carried{})
 	failedBefore := events[0].Attempts > 0 || events[0].Crashes > 0
-	deliveredCount, err := ex.publisher.deliver(call.PublisherContext(), messages, failedBefore)
+	delivered, err = ex.publisher.deliver(call.PublisherContext(), messages, failedBefore)
 	err = call.End(err)
-	// An outcome's error belongs to the event after the handled ones. If all were delivered, there is no such event.
-	if deliveredCount == len(events) {
-		err = nil
+	if delivered == len(events) {
+		return delivered, nil
 	}
-	ex.delivered = events[:deliveredCount]
-	return attempt.Outcome{Handled: deliveredCount, Err: err}
+	return delivered, err
 }
 
 // deliveryTimeout returns the time limit for delivering messageCount messages. Each call of the publish function has

@@ -3,6 +3,7 @@ package publishing
 import (
 	"context"
 	"errors"
+	"slices"
 	"sync"
 	"time"
 
@@ -20,12 +21,13 @@ type Partial struct {
 func (p Partial) Error() string { return p.Err.Error() }
 func (p Partial) Unwrap() error { return p.Err }
 
-// publisher calls the application's publish function for one target. It batches the messages of concurrent tasks: while
-// one call is running, new messages wait, and the next call delivers them together.
+// publisher calls the application's publish function for one target. If it mixes, it batches the messages of concurrent
+// tasks: while one call is running, new messages wait, and the next call delivers them together.
 type publisher[M message] struct {
 	publish func(context.Context, []M) error
 	target  string
 	policy  attempt.Policy
+	mixes   bool
 
 	mu             sync.Mutex
 	lastCallNumber int              // the number of the latest shared call
@@ -46,33 +48,38 @@ type submission[M message] struct {
 // deliver delivers the messages of one execution in order. It returns how many were delivered, and the error of the
 // next one.
 //
-// It first tries a call that is shared with other executions. If that fails, any of the call's messages may be the
-// cause, so the remaining ones are delivered one by one. failedBefore is true if the first message has failed in an
-// earlier attempt. The shared call is then skipped, so that the message does not make those of other executions fail.
+// It first tries one call for all of them. If that fails, any of the call's messages may be the cause, so the remaining
+// ones are delivered one by one. failedBefore is true if the first message has failed in an earlier attempt. The first
+// call is then skipped, so that the message does not make others fail.
 func (pub *publisher[M]) deliver(ctx context.Context, messages []M, failedBefore bool) (delivered int, err error) {
 	if !failedBefore {
-		shared := pub.deliverShared(ctx, messages)
-		if shared.err == nil {
-			return len(messages), nil
+		wasOnlyMessage := len(messages) == 1
+		if pub.mixes {
+			shared := pub.deliverShared(ctx, messages)
+			delivered, wasOnlyMessage, err = shared.delivered, shared.wasOnlyMessage, shared.err
+		} else {
+			delivered, err = pub.deliverAlone(ctx, messages)
 		}
-		if shared.wasOnlyMessage { // The message has already failed on its own.
-			return 0, shared.err
+		if err == nil || wasOnlyMessage { // A single message has already failed on its own.
+			return delivered, err
 		}
-		delivered = shared.delivered
 	}
 	for delivered < len(messages) {
 		if err := context.Cause(ctx); err != nil {
 			return delivered, err
 		}
-		single := messages[delivered : delivered+1]
-		publishErr := fault.Safely(func() error { return pub.callPublish(ctx, single) })
-		n, err := countDelivered(len(single), publishErr)
-		if err != nil {
+		if _, err := pub.deliverAlone(ctx, messages[delivered:delivered+1]); err != nil {
 			return delivered, err
 		}
-		delivered += n
+		delivered++
 	}
 	return delivered, nil
+}
+
+// deliverAlone makes a call that has only these messages.
+func (pub *publisher[M]) deliverAlone(ctx context.Context, messages []M) (delivered int, err error) {
+	// The function gets a copy, because the messages are needed again after a failure.
+	return countDelivered(len(messages), fault.Safely(func() error { return pub.callPublish(ctx, slices.Clone(messages)) }))
 }
 
 // deliverShared queues messages for the next shared call, and waits for their outcome. There is no background

@@ -13,6 +13,7 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/internal/data/stream"
+	"github.com/quorate/quorate/store"
 )
 
 // Follow returns a GET route that sends an execution's stream as server-sent events: see [fleet.Follow]. Each message
@@ -22,14 +23,15 @@ import (
 // Three named events end a response:
 //
 //   - "end" means that the execution has finished. Unless it succeeded, the event's data has a "code" of "failed" or
-//     "discarded": see [fleet.Watch]. The client should close its EventSource.
+//     "discarded". The client should close its EventSource.
 //   - "gap" means that the stream cannot continue from the cursor: see [fleet.ErrGap]. The client should close its
 //     EventSource.
 //   - "parked" means that the execution cannot continue until an operator acts. A browser then reconnects every 5
 //     seconds.
 //
-// A response also ends after [Config.Timeout], or when its server begins to shut down. A browser then reconnects and
-// continues from its last cursor. [Config.Authorize] is called again for each reconnection.
+// A response also ends after [Config.Timeout], if the id has no work for a while, or when its server begins to shut
+// down. A browser then reconnects and continues from its last cursor. [Config.Authorize] is called again for each
+// reconnection.
 func Follow(path, id string, f *fleet.Fleet) Route {
 	servers := new(shutdowns)
 	return Route{http.MethodGet, path, id, http.StatusOK, func(ctx context.Context, r request) (any, error) {
@@ -41,7 +43,7 @@ func Follow(path, id string, f *fleet.Fleet) Route {
 		events := func(yield func(fleet.Entry[json.RawMessage], error) bool) {
 			ctx, release := servers.bind(ctx)
 			defer release()
-			fleet.Watch[json.RawMessage](ctx, f, r.id, after)(yield)
+			fleet.Follow[json.RawMessage](ctx, f, r.id, after)(yield)
 		}
 		// The server has to know of the route before the client gets a byte, or a shutdown might begin unnoticed.
 		_, release := servers.bind(ctx)
@@ -93,6 +95,7 @@ func (c *Config) serveEvents(w http.ResponseWriter, r *http.Request, route Route
 			send("event: end\ndata: %s", `{"code":"failed"}`)
 		case errors.Is(err, fleet.ErrDiscarded):
 			send("event: end\ndata: %s", `{"code":"discarded"}`)
+		case errors.Is(err, store.ErrNotFound): // A page may open the stream long before it starts the work.
 		case err != nil && r.Context().Err() == nil && !errors.Is(err, context.Canceled):
 			c.Logger.Warn("fleethttp: a stream has failed", "route", route.path, "error", err)
 		}

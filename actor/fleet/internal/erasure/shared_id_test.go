@@ -2,6 +2,7 @@ package erasure_test
 
 import (
 	"context"
+	"encoding/json"
 	"errors"
 	"log/slog"
 	"slices"
@@ -19,13 +20,24 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
+// followed waits for the end of the latest job at an id, and returns the entries of all its jobs.
 func followed(t *testing.T, f *fleet.Fleet, id string) (texts []string) {
 	t.Helper()
 	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
 	defer cancel()
-	for e, err := range fleet.Follow[string](ctx, f, id, "") {
-		must(t, err)
-		texts = append(texts, e.Data)
+	for _, err := range fleet.Follow[string](ctx, f, id, "") {
+		if isErased := errors.Is(err, fleet.ErrDiscarded); !isErased {
+			must(t, err)
+		}
+	}
+	in, err := f.Inspect(ctx, id)
+	must(t, err)
+	for _, e := range in.Stream {
+		var text string
+		if len(e.Data) > 0 { // else it was erased
+			must(t, json.Unmarshal(e.Data, &text))
+			texts = append(texts, text)
+		}
 	}
 	return texts
 }

@@ -81,6 +81,20 @@ func (q Events) FindPlainStart(ctx context.Context, match func(*store.InboxEntry
 	return q.find(ctx, condition, "seq+0", 1, match)
 }
 
+// Starts returns the start events of all definitions, parked or not, the oldest first and without their data. Without the store's
+// indexes for jobs it may go through the whole inbox.
+func (q Events) Starts(ctx context.Context) (starts []store.InboxEntry, err error) {
+	q.Definition = ""
+	_, err = q.find(ctx, jobrows.Starts(q.Store.Traits().Dialect), "seq+0", eventsPage, func(e *store.InboxEntry) bool {
+		if e.Event.Kind == record.StartKind {
+			e.Event.Data = store.Object{} // There may be many.
+			starts = append(starts, *e)
+		}
+		return false
+	})
+	return starts, err
+}
+
 // FindLastingByTurn is FindLasting without timers, in about the order of their turns: first the events that have been tried,
 // then the others as they fall due, and last the parked ones.
 func (q Events) FindLastingByTurn(ctx context.Context, match func(*store.InboxEntry) bool) (*store.InboxEntry, error) {

@@ -38,15 +38,7 @@ func (o Operator) decideAction(ctx context.Context, in lifecycle.Input, target *
 	return decision, nil
 }
 
-// IsOver reports whether an execution has finished, and no event waits that begins its next run.
-func (o Operator) IsOver(ctx context.Context, id string) (bool, error) {
-	x, err := o.Store.Load(ctx, id).Await(ctx)
-	if err != nil {
-		return false, err
-	}
-	return o.isOver(ctx, x)
-}
-
+// isOver reports whether an execution has finished, and no event waits that begins its next run.
 func (o Operator) isOver(ctx context.Context, x *store.Execution) (bool, error) {
 	target := o.targetOf(x)
 	over, lack := lifecycle.IsOver(target)

@@ -331,7 +331,7 @@ func TestStreamAcrossAMend(t *testing.T) {
 		ctx, cancel := context.WithTimeout(w.ctx, 30*sec)
 		defer cancel()
 		var kept []fleet.Entry[int]
-		for e, err := range fleet.Watch[int](ctx, w.op, "a", "") {
+		for e, err := range fleet.Follow[int](ctx, w.op, "a", "") {
 			w.ok(err)
 			var next []fleet.Entry[int]
 			for _, k := range kept {

@@ -70,16 +70,16 @@ func TestFollowerLearnsWhatACallerLearns(t *testing.T) {
 				surely(t, func() error { return c.act(t.Context(), c.id) })
 			}
 			err := follower.end(t)
-			if isParked := c.want == fleet.ErrParked; errors.Is(err, fleet.ErrParked) != isParked || !isParked && err != nil {
+			if !errors.Is(err, c.want) {
 				t.Errorf("%s: Follow ends with %v", c.id, err)
 			}
 			_, called := call.Await(t.Context())
 			var watched error
-			for _, err := range fleet.Watch[string](t.Context(), f, c.id, "") {
+			for _, err := range fleet.Follow[string](t.Context(), f, c.id, "") {
 				watched = err
 			}
 			if !errors.Is(called, c.want) || !errors.Is(watched, c.want) {
-				t.Errorf("%s: the caller gets %v, and Watch %v", c.id, called, watched)
+				t.Errorf("%s: the caller gets %v, and a late follower %v", c.id, called, watched)
 			}
 			w := httptest.NewRecorder()
 			followOverHTTP(f).ServeHTTP(w, httptest.NewRequest(http.MethodGet, "/"+c.id, nil))

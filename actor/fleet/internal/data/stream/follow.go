@@ -16,13 +16,36 @@ import (
 type Follower struct {
 	Hub   *Hub
 	Store *store.Store
-	// IsOver reports whether an execution has finished, and no event waits that begins its next run.
-	IsOver func(ctx context.Context, id string) (bool, error)
-	// Standstill returns a [*ParkedError] if there is one.
-	Standstill func(ctx context.Context, id string) error
+	Work  Work
 	// Impatient gives up after a minute without news. In fake time, polling would go on for ever.
 	Impatient bool
 }
+
+// Work tells a follower how the work at an id stands.
+type Work interface {
+	Identify(ctx context.Context, id string) (Identity, error)
+	// Exists reports whether an execution is stored, or any event waits for one. It may go through the whole backlog.
+	Exists(ctx context.Context, id string) (bool, error)
+	// End returns the execution if it has finished, and no event waits that begins its next run. Otherwise it returns nil.
+	End(ctx context.Context, id string) (*store.Execution, error)
+	// EndOfJob is End for the job with a key. The error is a [*ParkedError] if that is parked, and [ErrGap] if nothing tells of it.
+	EndOfJob(ctx context.Context, id, key string) (*store.Execution, error)
+	// Standstill returns a [*ParkedError] if there is one.
+	Standstill(ctx context.Context, id string) error
+}
+
+// Identity is what a new follower finds at an id.
+type Identity struct {
+	// Exists tells that an execution is stored, or that a start waits.
+	Exists, IsJob bool
+	// Job is the key of the latest job, or "" if that is not known.
+	Job string
+}
+
+// FailedError tells that the work has ended without success.
+type FailedError struct{ Execution *store.Execution }
+
+func (e *FailedError) Error() string { return string(e.Execution.Status) }
 
 // ParkedError tells that an execution cannot go on before an operator acts.
 type ParkedError struct{ Why string }
@@ -48,7 +71,7 @@ func Follow[T any](ctx context.Context, f Follower, id, after string, yield func
 	}
 }
 
-// follow passes on the rows behind a cursor, until yield returns false or the execution is over.
+// follow passes on the rows behind a cursor, until yield returns false or the work is over.
 func (f Follower) follow(ctx context.Context, id, after string, yield func(row) bool) error {
 	if err := Check(id, after); err != nil {
 		return err
@@ -58,9 +81,15 @@ func (f Follower) follow(ctx context.Context, id, after string, yield func(row) 
 	}
 	defer f.Hub.leave(id)
 	at, _ := ParseCursor(after)
-	w := wait{position: position{id, at}, since: time.Now(), due: time.Now()}
-	var over int64 // the version at which the execution was found to be over
+	s := &subject{Follower: f, position: position{id, at}}
+	if err := s.identify(ctx, nil); err != nil {
+		return err
+	}
+	w := wait{position: s.position, since: time.Now(), due: time.Now()}
+	var end *store.Execution
+	// Another read follows each end that is found, since rows may have come meanwhile.
 	for fresh := true; ; fresh = false {
+		w.wantsAnyPage = s.hasEnded
 		p, err := f.await(ctx, w, fresh || w.token == "")
 		switch {
 		case err != nil:
@@ -69,47 +98,73 @@ func (f Follower) follow(ctx context.Context, id, after string, yield func(row) 
 			return ErrGap
 		}
 		w.stored = w.stored || p.stored
+		if err := s.identify(ctx, &p); err != nil {
+			return err
+		}
 		for _, r := range p.rows {
 			if ctx.Err() != nil {
 				return retry.Ended(ctx)
 			}
-			if r.text != "" && !yield(r) { // else it was erased
+			if s.owns(r) && !yield(r) {
 				return nil
 			}
 			w.cursor, w.since = r.cursor, time.Now()
 		}
-		if w.shouldExamine(&p) {
+		isLastPage := !p.more && !p.local
+		if s.hasEnded && isLastPage {
+			return s.outcome
+		}
+		shouldExamine := w.shouldExamine(&p)
+		if shouldExamine {
 			w.parked, w.examined = p.parked, time.Now()
-			// A read that fails is repeated with the next look.
-			if parked, isParked := errors.AsType[*ParkedError](f.Standstill(ctx, id)); isParked && f.isAtEnd(ctx, w.position) {
-				return parked
+			if err := s.examine(ctx, &w); err != nil {
+				return err
 			}
 		}
 		w.due = time.Now()
 		switch {
-		case p.more:
+		case s.hasEnded, p.more:
+		case s.job != "" && (p.finished != 0 || shouldExamine || s.hasMetOtherJob):
+			if err := s.askForEndOfJob(ctx, &p); err != nil {
+				return err
+			}
+			w.awaitOtherEnd(p.finished, false)
 		case p.local:
 			w.due = w.due.Add(localPause)
 		case p.finished == 0:
 			w.due = w.due.Add(minPause)
-		case p.finished == over:
-			return nil
-		default: // another read follows, since the next run may come and go before the answer
+		case end != nil && p.finished == end.Version:
+			return outcomeOf(end)
+		default:
 			w.notOver = 0
-			isOver, err := f.IsOver(ctx, id)
-			if isLasting(err) || errors.Is(err, store.ErrInvalidData) {
+			if end, err = f.Work.End(ctx, id); isFinal(err) {
 				return err
-			} else if isOver {
-				over = p.finished
-			} else {
-				pause := max(min(time.Since(w.since), 5*time.Second), minPause)
-				if err == nil { // asking may go through a backlog, but how long an outage took says nothing about that
-					pause = max(pause, min(20*time.Since(w.due), time.Minute))
-				}
-				w.notOver, w.recheck = p.finished, time.Now().Add(pause)
+			} else if end == nil {
+				w.awaitOtherEnd(p.finished, err == nil) // How long an outage took says nothing about the backlog.
 			}
 		}
 	}
+}
+
+// awaitOtherEnd makes an execution that has finished at a version no news for a while. hasSearched tells that the question about its
+// end, which began at w.due, may have gone through a backlog.
+func (w *wait) awaitOtherEnd(version int64, hasSearched bool) {
+	pause := max(min(time.Since(w.since), 5*time.Second), minPause)
+	if hasSearched {
+		pause = max(pause, min(20*time.Since(w.due), time.Minute))
+	}
+	w.notOver, w.recheck = version, time.Now().Add(pause)
+}
+
+// isFinal reports whether a question about the work would fail again.
+func isFinal(err error) bool { return isLasting(err) || errors.Is(err, store.ErrInvalidData) }
+
+// outcomeOf returns the last error of a follower whose work has ended, or nil.
+func outcomeOf(x *store.Execution) error {
+	if x.Status == store.StatusDone {
+		return nil
+	}
+	return &FailedError{x}
 }
 
 // isAtEnd reports whether a stream is known to have nothing behind a position. Rows may have come before a standstill was found.

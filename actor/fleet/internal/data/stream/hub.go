@@ -57,6 +57,8 @@ type wait struct {
 	// An execution that has finished at the version notOver is no news before recheck.
 	notOver int64
 	recheck time.Time
+	// wantsAnyPage asks for the result of the next read, even if that has no news.
+	wantsAnyPage bool
 	// stored tells that a read has found the execution.
 	stored bool
 	// parked is [page.parked] of the last read, and examined when it last looked for a standstill.
@@ -288,7 +290,7 @@ const (
 	maxExamination = time.Minute
 )
 
-// shouldExamine reports whether the execution of a page may have come to a standstill.
+// shouldExamine reports whether the execution of a page may have come to a standstill, or may not be there at all.
 func (w *wait) shouldExamine(p *page) bool {
 	if p.local || p.more {
 		return false
@@ -297,12 +299,12 @@ func (w *wait) shouldExamine(p *page) bool {
 		return true
 	}
 	quiet := time.Since(w.since)
-	isOpen := p.parked != 0 || p.stored && p.finished == 0
+	isOpen := p.parked != 0 || p.finished == 0
 	return isOpen && quiet >= minExamination && time.Since(w.examined) >= min(quiet/2, maxExamination)
 }
 
 func (w *wait) isNews(p *page) bool {
-	if w.shouldExamine(p) {
+	if w.wantsAnyPage || w.shouldExamine(p) {
 		return true
 	}
 	if len(p.rows) > 0 || p.gap || p.stored != w.stored {

@@ -121,6 +121,14 @@ func speaker(f *fleet.Fleet, opts ...fleet.Option) *fleet.Method[[]string, none]
 	return fleet.Job(f, "say", func(ctx context.Context, words []string) (none, error) { return none{}, emitAll(ctx, words...) }, opts...)
 }
 
+// reusedSpeaker defines a handler that emits its input and finishes. The executions at an id share one stream.
+func reusedSpeaker(f *fleet.Fleet) *fleet.Method[[]string, none] {
+	return fleet.OnCall(fleet.Define[none](f, "say", fleet.WithReuse()), "go", func(ctx context.Context, s *fleet.Step[none], words []string) (none, error) {
+		s.Finish("said")
+		return none{}, emitAll(ctx, words...)
+	})
+}
+
 func send[In, Out any](t *testing.T, m *fleet.Method[In, Out], id string, in In) {
 	t.Helper()
 	_, err := m.Send(t.Context(), id, in).Await(t.Context())

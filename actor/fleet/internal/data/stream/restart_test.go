@@ -23,7 +23,10 @@ func TestRestartedRunIsShownOnce(t *testing.T) {
 		})
 		run(t, f)
 		send(t, w, "x", none{})
-		before := follow(t, f, "x", "").all(t)
+		before := follow(t, f, "x", "")
+		if err := before.end(t); !errors.Is(err, fleet.ErrFailed) {
+			t.Fatalf("a reader of the failed run gets %v", err)
+		}
 		mended.Store(true)
 		surely(t, func() error {
 			failed, _, err := f.Find(t.Context(), store.ListQuery{Status: []store.Status{store.StatusFailed}}, 1)
@@ -35,7 +38,7 @@ func TestRestartedRunIsShownOnce(t *testing.T) {
 		if text := textOf(follow(t, f, "x", "").all(t)); text != "Hello" {
 			t.Errorf("a reader shows %q", text)
 		}
-		if err := follow(t, f, "x", before[0].Cursor).end(t); !errors.Is(err, fleet.ErrGap) {
+		if err := follow(t, f, "x", before.entries[0].Cursor).end(t); !errors.Is(err, fleet.ErrGap) {
 			t.Errorf("a reader of the first run gets %v", err)
 		}
 	})

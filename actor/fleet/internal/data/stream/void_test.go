@@ -65,6 +65,6 @@ func TestCancelledRunKeepsWhatItHasSaid(t *testing.T) {
 		reader.await(t, 1)
 		_, err := f.Cancel(t.Context(), "w", "x").Await(t.Context())
 		must(t, err)
-		wantData(t, reader.all(t), "Hel")
+		reader.wantEnd(t, fleet.ErrFailed, "Hel")
 	})
 }

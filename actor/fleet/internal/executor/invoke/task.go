@@ -90,6 +90,9 @@ type Task struct {
 // Call returns the running call, or nil.
 func (t *Task) Call() *Call { return t.call.Load() }
 
+// HasEmitted reports whether a handler of the task has tried to write to the stream.
+func (t *Task) HasEmitted() bool { return t.emitter.Load() != nil }
+
 // IsDirect reports whether the task handles a direct call, whose event is not stored in the inbox.
 func (t *Task) IsDirect() bool { return t.Scheduled.Direct != nil }
 

@@ -86,6 +86,8 @@ type JobEnd struct {
 	WithoutInput bool
 	// WithKey lets a job that has not failed keep the key of its start.
 	WithKey bool
+	// MayHaveEmitted tells that the stream of the id may have entries of the job.
+	MayHaveEmitted bool
 	// Due is [Job.Due].
 	Due *int64
 }
@@ -94,6 +96,7 @@ type JobEnd struct {
 // out what would let the execution grow beyond room bytes, or what is nested too deeply.
 func KeepJob(x *store.Execution, end JobEnd, room int) {
 	x.History.Delete(jobKey)
+	noteEmitter(x, end)
 	room -= len(x.Context.Raw()) + len(x.Error)
 	keep := func(text string) bool {
 		if len(text) > room {

@@ -63,6 +63,7 @@ func Restarted(x *store.Execution) *store.Execution {
 		SpareUncommitted(next, WithdrawnAt(x))
 		SetWithdrawnParked(next, withdrawnParkedOf(x))
 	}
+	keepPriorEmitter(next, x)
 	MarkReusable(next)
 	return next
 }

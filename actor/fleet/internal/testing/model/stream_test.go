@@ -5,10 +5,15 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"iter"
 	"slices"
 	"testing/synctest"
 
 	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/actor/fleet/internal/admin/control"
+	"github.com/quorate/quorate/actor/fleet/internal/data/stream"
+	fleetprocess "github.com/quorate/quorate/actor/fleet/internal/process"
+	"github.com/quorate/quorate/actor/fleet/internal/rules/lifecycle"
 	"github.com/quorate/quorate/store"
 )
 
@@ -37,10 +42,14 @@ func (d *driver) follow(id, real string) (names []string) {
 	if !d.emits {
 		return nil
 	}
-	before := d.followed[id]
-	entries, err := d.catchUp(real, before)
+	before, isJob := d.followed[id], d.isJob(id)
+	follow := fleet.Follow[emitted]
+	if isJob {
+		follow = followAllJobs
+	}
+	entries, err := d.catchUp(follow, real, before)
 	if errors.Is(err, fleet.ErrGap) {
-		if entries, err = d.catchUp(real, nil); len(entries) > 0 && entries[0] == before[0] {
+		if entries, err = d.catchUp(follow, real, nil); len(entries) > 0 && entries[0] == before[0] {
 			check(fmt.Errorf("a follower of %s is told of a gap, and the stream is still there: %v", id, entries))
 		}
 	}
@@ -53,6 +62,9 @@ func (d *driver) follow(id, real string) (names []string) {
 		check(err)
 	}
 	checkEntries(entries)
+	if isJob {
+		d.checkFollowerOfJob(real, entries, err == nil)
+	}
 	if in := d.seen[id]; in != nil && !slices.EqualFunc(in.Stream, entries[max(0, len(entries)-20):],
 		func(a fleet.Entry[json.RawMessage], b fleet.Entry[emitted]) bool { return a.Cursor == b.Cursor }) {
 		check(fmt.Errorf("a follower of %s has %v, and Inspect shows %d entries", id, entries, len(in.Stream)))
@@ -68,8 +80,49 @@ func (d *driver) follow(id, real string) (names []string) {
 	return names
 }
 
-// catchUp adds the entries that come without a wait. The error is nil if the stream has ended.
-func (d *driver) catchUp(real string, entries []fleet.Entry[emitted]) ([]fleet.Entry[emitted], error) {
+type followFunc func(ctx context.Context, f *fleet.Fleet, id, after string) iter.Seq2[fleet.Entry[emitted], error]
+
+// allJobs hides from a follower that its id has jobs.
+type allJobs struct{ stream.Work }
+
+func (allJobs) Identify(context.Context, string) (stream.Identity, error) {
+	return stream.Identity{}, nil
+}
+
+// followAllJobs is [fleet.Follow] for the whole stream of an id, which the reference describes.
+func followAllJobs(ctx context.Context, f *fleet.Fleet, id, after string) iter.Seq2[fleet.Entry[emitted], error] {
+	p := &fleetprocess.Process{Store: f.Store(), Rules: func(string) *lifecycle.Rules { return nil }}
+	from := stream.Follower{Hub: &p.Streams, Store: f.Store().Sync(), Work: allJobs{control.Operator{Process: p}}}
+	return func(yield func(fleet.Entry[emitted], error) bool) {
+		defer from.Hub.Close()
+		stream.Follow(ctx, from, id, after, func(e stream.Entry[emitted], err error) bool {
+			if _, isParked := errors.AsType[*stream.ParkedError](err); isParked {
+				err = fleet.ErrParked
+			} else if _, hasFailed := errors.AsType[*stream.FailedError](err); hasFailed {
+				err = fleet.ErrFailed
+			}
+			return yield(fleet.Entry[emitted](e), err)
+		})
+	}
+}
+
+// checkFollowerOfJob checks that a new follower gets all entries of one job, and ends if all jobs have.
+func (d *driver) checkFollowerOfJob(real string, all []fleet.Entry[emitted], isOver bool) {
+	entries, err := d.catchUp(fleet.Follow[emitted], real, nil)
+	if isOver && err != nil {
+		check(fmt.Errorf("the jobs of %s are over, and a follower gets %w", real, err))
+	}
+	if len(entries) == 0 {
+		return
+	}
+	isOfOtherJob := func(e fleet.Entry[emitted]) bool { return e.Key != entries[0].Key }
+	if !slices.Equal(entries, slices.DeleteFunc(slices.Clone(all), isOfOtherJob)) {
+		check(fmt.Errorf("a follower of %s has %v out of %v", real, entries, all))
+	}
+}
+
+// catchUp adds the entries that come without a wait. The error is nil if the work has ended, with or without success.
+func (d *driver) catchUp(follow followFunc, real string, entries []fleet.Entry[emitted]) ([]fleet.Entry[emitted], error) {
 	ctx, stop := context.WithCancel(d.ctx)
 	after, ended := "", make(chan error, 1)
 	if len(entries) > 0 {
@@ -77,7 +130,10 @@ func (d *driver) catchUp(real string, entries []fleet.Entry[emitted]) ([]fleet.E
 	}
 	go func() {
 		defer close(ended)
-		for e, err := range fleet.Follow[emitted](ctx, d.client.Fleet, real, after) {
+		for e, err := range follow(ctx, d.client.Fleet, real, after) {
+			if errors.Is(err, fleet.ErrFailed) || errors.Is(err, fleet.ErrDiscarded) {
+				return
+			}
 			if err != nil {
 				ended <- err
 				return

@@ -1,0 +1,43 @@
+package record
+
+import "github.com/quorate/quorate/store"
+
+// The jobs of an id share its stream, and the keys of their entries tell them apart. A follower therefore needs the key of the job
+// that has finished the execution. It also needs the end of the job before, which may be replaced between two of its reads. An id
+// whose jobs succeed without emitting stores neither, and neither did releases up to 0.12.
+
+// These are keys of History.
+const (
+	emitterKey      = "quorate_emitter"       // the key of the finished job
+	priorEmitterKey = "quorate_prior_emitter" // a priorEmitter
+)
+
+type priorEmitter struct {
+	Key    string       `json:"key"`
+	Status store.Status `json:"status"`
+}
+
+// noteEmitter stores the key of a job that has finished x, if the id's stream may have entries or the job has not succeeded.
+func noteEmitter(x *store.Execution, end JobEnd) {
+	if end.MayHaveEmitted || x.Status != store.StatusDone || x.History.Has(priorEmitterKey) {
+		_ = x.History.Set(emitterKey, end.Start.ID)
+	}
+}
+
+// keepPriorEmitter lets the next job of an id remember the finished one.
+func keepPriorEmitter(next, finished *store.Execution) {
+	if key := EmitterOf(finished); key != "" {
+		_ = next.History.Set(priorEmitterKey, priorEmitter{key, finished.Status})
+	}
+}
+
+// EmitterOf returns the key of the job that has finished x, or "" if that is not stored.
+func EmitterOf(x *store.Execution) string { return get[string](x.History, emitterKey) }
+
+// StatusOfPriorEmitter returns how the job with a key has ended, or "" unless it is the one that x has replaced.
+func StatusOfPriorEmitter(x *store.Execution, key string) store.Status {
+	if prior := get[priorEmitter](x.History, priorEmitterKey); prior.Key == key {
+		return prior.Status
+	}
+	return ""
+}

@@ -50,6 +50,7 @@ var untried = map[string]string{
 	"-change": "it is for serve",
 	"-down":   "it leads to another release on each side",
 	"-tool":   "it writes no rows, and each release has other files",
+	"-raw":    "the release lacks it, and it only lifts a refusal",
 	"-db":     "it is $QUORATE_DB in each line",
 	"-json":   "each line by id that only reads is repeated with it",
 	"-yes":    "each line has it, but for one of each command",

@@ -9537,6 +9537,16 @@ WHERE execution_id=?1 AND name IS NULL AND strpos(event,'"start"')>0 AND due+par
 ORDER BY seq+0
 LIMIT ?3;
 
+-- find event
+SELECT parked AS parked,seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,event AS event,
+  CASE WHEN slot<0 THEN arrived END AS arrived,exhausted_after AS exhausted_after,exhausted_by AS exhausted_by,
+  attempts AS attempts,crashes AS crashes,replayed AS replayed,retry_at AS retry_at,error AS error,max_attempts AS max_attempts,
+  earlier_errors AS earlier_errors,was_due AS was_due
+FROM quorate_inbox
+WHERE execution_id=?1 AND name IS NULL AND strpos(event,'"start"')>0 AND seq-0>?2
+ORDER BY seq+0
+LIMIT ?3;
+
 -- finished executions
 SELECT count(*) AS n,min(quorate_moved) AS first
 FROM (

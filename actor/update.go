@@ -21,7 +21,7 @@ type UpdateFuture = Future[store.Committed]
 // An update follows the writes to its execution that this store has already accepted, even if nobody has awaited them.
 // Updates of one execution run one at a time. Each sees the state and the version that the previous one left, and its
 // future resolves to its own. Updates that are queued together are stored in one commit, unless one of them marks an
-// event as processed or adds a trace step.
+// event as processed, adds a trace step, or has SQL that needs its own transaction.
 //
 // An update fails with [store.ErrGone], and changes nothing, if its [store.Commit.ProcessedEvent] is already recorded, or
 // if it fires a timer that no longer exists. For a recorded event, ErrGone also replaces an error of fn, so set

@@ -67,7 +67,7 @@ func (o *owner) buildGroup() {
 		g.add(u, c, w)
 		// A commit has room for only one of each.
 		isLast := c.ProcessedEvent != "" || c.Trace != nil || hidden.Of(o.updater.core.st).HasEarlierJob(c)
-		if isLast || u.isSuspect {
+		if isLast || u.isSuspect || hidden.Of(o.updater.core.st).NeedsOwnTransaction(c) {
 			return
 		}
 	}

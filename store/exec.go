@@ -64,13 +64,34 @@ import (
 // # On PostgreSQL
 //
 // Statements run with the planner settings of the server, role or URL. They are not kept prepared,
-// so a change to a column's type takes effect immediately. A batch needs an extra round trip to
+// so a change to a column's type takes effect immediately. A commit needs an extra round trip to
 // look up parameter types if its arguments include times, durations, bytes, slices or JSON with
-// backslashes. To prevent deadlocks, batches with statements from several executions run one at a
-// time.
+// backslashes.
 //
-// The rest of this comment applies to batched commits. With fleet.WithOwnTransaction, each commit
-// has its own transaction instead.
+// Each commit with statements gets its own transaction, and commits without any are still batched.
+// These transactions run concurrently, on up to half of the pool's connections. So a statement that
+// reads a row and writes a value based on it needs FOR UPDATE. After a deadlock or serialization
+// failure, the transaction is retried. Afterwards, the session's role and settings are reset. A
+// statement that calls set_config(…, false) is rejected.
+//
+// To keep blocked or slow transactions from exhausting the pool, each starts with a lock_timeout of
+// about 200 ms and a statement_timeout of about 600 ms. If either may have expired, the transaction
+// is rolled back and retried, even if a trigger caught the timeout's error. One that was blocked is
+// retried periodically until the lock is free.
+//
+// A transaction that exceeded the short statement_timeout is retried with your normal timeouts:
+// those of the connection string, the role or the database, up to [WithTimeLimit]. Such retries may
+// use a quarter of the pool. Each holds its connection and locks its execution's row until it ends.
+// A lock_timeout from postgresql.conf applies to the retry only behind a connection pooler.
+//
+// The transaction does not call pg_notify, because that would serialize the commits. Other
+// processes learn of its events within about 10 ms.
+//
+// # Shared transactions on PostgreSQL
+//
+// The rest of this comment applies with postgres.WithSharedTransactions, which batches commits with
+// statements too. To prevent deadlocks, batches with statements from several executions run one at
+// a time.
 //
 // A commit's statements behave as if they had their own transaction, even if their functions and
 // triggers change the session. Deferred triggers fire after the commit's last statement, with the
@@ -90,14 +111,13 @@ import (
 // use PREPARE or cursors declared WITH HOLD.
 //
 // A commit gets its own transaction if one of its statements calls set_config(…, true) directly.
-// Use this if an audit trigger identifies users by transaction id. A statement that calls
-// set_config(…, false) is rejected.
+// Use this if an audit trigger identifies users by transaction id.
 //
 // Every commit with statements gets its own transaction behind a pooler or proxy, with a login
 // trigger, or with an AfterConnect hook that runs SQL. Its session-level settings then remain on
 // the connection. postgres.WithSessionSettings restores both batching and the reset of settings.
 //
-// # Deferrable constraints on PostgreSQL
+// # Deferrable constraints in shared transactions
 //
 // Deferred keys normally add no cost. In the following cases, the statements are rolled back and
 // run again in their own transaction. The result is the same as with pgx, but takes much longer.
@@ -137,7 +157,7 @@ func (w *Write) addStatements(c *Commit, traits *engine.Traits) (size int, err e
 			size += v.Size()
 		}
 	}
-	w.needsOwnTransaction = c.wantsOwnTransaction && len(c.statements) > 0
+	w.needsOwnTransaction = c.needsOwnTransaction(traits)
 	if w.needsOwnTransaction {
 		w.encoded.Statements[0].Name = appsql.OwnName
 	}

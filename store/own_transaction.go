@@ -11,14 +11,23 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// A commit with statements of the application may ask for its own transaction. It is then taken out of its batch
-// before anything is sent, and is applied like any other batch of one.
+// On PostgreSQL, a commit with statements of the application gets its own transaction, because triggers can tell
+// transactions apart. On other engines, and on one that shares transactions, it has to ask for that. It is then taken out
+// of its batch before anything is sent, and is applied like any other batch of one.
 //
 // Many such commits may be waiting, and sends and lease renewals must not queue behind them. The PostgreSQL engine
 // limits their share of its pool. For the other engines, the store limits them with a semaphore.
 
 // AskForOwnTransaction gives a commit its own transaction, if it has statements.
 func (bridge) AskForOwnTransaction(c *Commit) { c.wantsOwnTransaction = true }
+
+// NeedsOwnTransaction reports whether the statements of c must not share a transaction with any others.
+func (b bridge) NeedsOwnTransaction(c *Commit) bool { return c.needsOwnTransaction(&b.s.traits) }
+
+func (c *Commit) needsOwnTransaction(traits *engine.Traits) bool {
+	isDefault := traits.Dialect == engine.PostgreSQL && !traits.SharesTransactions
+	return len(c.statements) > 0 && (c.wantsOwnTransaction || isDefault)
+}
 
 func needsOwnTransaction(w *Write) bool { return w.needsOwnTransaction }
 
@@ -61,7 +70,7 @@ func (a *applier) applyUnbatched(batch []*Write, needsOwn func(*Write) bool) {
 func (a *applier) applyWithSetConfig(batch []*Write) {
 	a.s.setConfigWarning.Do(func() {
 		a.s.log.Warn("store: steps whose SQL calls set_config are committed one at a time, which is slow",
-			"cure", "fleet.WithOwnTransaction() runs them side by side; postgres.WithSessionSettings() does not help here")
+			"cure", "remove postgres.WithSharedTransactions() to run them side by side; postgres.WithSessionSettings() does not help here")
 	})
 	a.applyUnbatched(batch, callsSetConfig)
 }

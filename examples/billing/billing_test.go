@@ -63,7 +63,7 @@ func withService(t *testing.T, test func(t *testing.T, f *fleettest.Fleet, s *Se
 		must(t, err)
 		p := &provider{payments: make(map[string]string)}
 		test(t, f, NewService(pool, f.Fleet, p), p)
-	}, fleet.WithOwnTransaction())
+	})
 }
 
 func wantInvoices(t *testing.T, s *Service, customer int64, want ...string) {

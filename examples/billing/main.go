@@ -42,7 +42,7 @@ func run(ctx context.Context, url string, emails []string, payments Payments) er
 		return err
 	}
 
-	f, err := fleet.Open(ctx, postgres.Like(pool), fleet.WithOwnTransaction(), fleet.WithoutMigration())
+	f, err := fleet.Open(ctx, postgres.Like(pool), fleet.WithoutMigration())
 	if err != nil {
 		return err
 	}

@@ -200,7 +200,7 @@ func TestPostgresArgumentsFollowAChangedColumn(t *testing.T) {
 
 func TestPostgresSettingsStayInTheirCommit(t *testing.T) {
 	t.Parallel()
-	j := newJam(t, "")
+	j := newJamOn(t, sharingServer, "")
 	must(j.app.Exec(j.ctx, "CREATE TABLE seen(want text,got text)"))(j)
 	var writes []*store.Write
 	for i, tenant := range []string{"", "acme", "", "other", ""} {

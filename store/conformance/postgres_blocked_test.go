@@ -199,9 +199,9 @@ var ways = []way{
 			return err
 		})
 	}},
-	{name: "delete", single: true, fails: true, prepare: func(j *jam, n int) {
-		must(j.app.Exec(j.ctx, "INSERT INTO executions(id,definition_id,data,version) SELECT 'x'||i,'d','{}',1 FROM generate_series(0,$1::int-1) i", n))(j)
-		j.hold("SELECT FROM executions FOR UPDATE")
+	{name: "delete", single: true, prepare: func(j *jam, n int) {
+		must(j.app.Exec(j.ctx, "INSERT INTO executions(id,definition_id,data,version) SELECT 'x'||i,'d','{}',1 FROM generate_series(0,2*$1::int) i", n))(j)
+		j.hold(fmt.Sprint("SELECT FROM executions WHERE substr(id,2)::int<", n, " FOR UPDATE"))
 	}, write: func(j *jam, i int) begun {
 		return inBackground(func() error { return j.s.Sync().Delete(j.ctx, &store.Execution{ID: fmt.Sprint("x", i), Version: 1}) })
 	}},
@@ -231,6 +231,9 @@ var ways = []way{
 	}, write: func(j *jam, i int) begun { return inBackground(func() error { return j.lockAndUnlock(i) }) }},
 }
 
+// waysToBlockABatch are those that a short run also tries with shared transactions.
+var waysToBlockABatch = []string{"rows", "table", "deferred key", "slow", "deadlock", "refused"}
+
 func (j *jam) lockAndUnlock(i int) error {
 	l, err := j.lock.Lock(fmt.Sprint("l", i), coordination.LockOptions{})
 	if err != nil {
@@ -258,6 +261,14 @@ func TestPostgresBlockedWritesHoldUpNobodyElse(t *testing.T) {
 				}
 				w.run(newJam(t, w.settings), n, testkit.Size(1, 5), gap)
 			})
+			if testkit.Long() || slices.Contains(waysToBlockABatch, w.name) {
+				t.Run(fmt.Sprint(w.name, "/shared/", gap), func(t *testing.T) {
+					if !testkit.Long() {
+						t.Parallel()
+					}
+					w.run(newJamOn(t, sharingServer, w.settings), n, testkit.Size(1, 5), gap)
+				})
+			}
 		}
 	}
 }

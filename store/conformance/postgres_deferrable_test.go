@@ -136,7 +136,7 @@ func TestPostgresACatalogThatIsHiddenIsReported(t *testing.T) {
 	must(j.app.Exec(j.ctx, "GRANT ALL ON SCHEMA public TO "+role+"; REVOKE SELECT ON pg_constraint FROM PUBLIC"))(j)
 	defer func() { must(j.app.Exec(j.ctx, "DROP OWNED BY "+role))(j) }()
 	var log testkit.Buffer
-	s := must(store.Open(j.ctx, postgres.Server(url+"&role="+role, postgres.WithLogger(slog.New(slog.NewTextHandler(&log, nil))))))(j)
+	s := must(store.Open(j.ctx, sharingServer(url+"&role="+role, postgres.WithLogger(slog.New(slog.NewTextHandler(&log, nil))))))(j)
 	defer s.Close()
 	outcomes := j.throughBatches(s, false, [][]script{batchOf("a", "INSERT INTO app.late VALUES($1)", "INSERT INTO app.soon VALUES($1)", noteLook)})
 	for id, o := range outcomes {

@@ -266,6 +266,7 @@ const setRegion = "SET app.region='north'"
 
 // preparedSource returns a source with one session, on which setRegion has run in some way.
 func (j *jam) preparedSource(way, url string, opts []postgres.Option) engine.Source {
+	opts = append(opts, postgres.WithSharedTransactions())
 	switch way {
 	case "PgBouncer":
 		url = pgcluster.NewBouncer(j, url, "default_pool_size=1").URL
@@ -462,7 +463,7 @@ func TestPostgresARealEndWaitsForItsLock(t *testing.T) {
 	t.Parallel()
 	j, url, _ := newTenants(t)
 	must(j.app.Exec(j.ctx, bookings+";SELECT pg_advisory_lock(7)"))(j)
-	s := must(store.Open(j.ctx, postgres.Server(url)))(j)
+	s := must(store.Open(j.ctx, sharingServer(url)))(j)
 	defer s.Close()
 	commit := commitWith("a", "")
 	commit.Exec("INSERT INTO app.bookings VALUES('a')")

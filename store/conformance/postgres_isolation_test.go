@@ -19,6 +19,11 @@ import (
 	"github.com/quorate/quorate/store/postgres/postgrestest"
 )
 
+// sharingServer is postgres.Server for an engine that batches commits with SQL.
+func sharingServer(url string, opts ...postgres.Option) engine.Source {
+	return postgres.Server(url, append(opts, postgres.WithSharedTransactions())...)
+}
+
 // applyAll sends a commit for each statement, all in one batch.
 func (j *jam) applyAll(s *store.Store, name string, statements ...string) {
 	j.Helper()
@@ -44,7 +49,7 @@ func TestPostgresTriggersCatchNoLimitOfTheEngine(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			j := newJam(t, "")
+			j := newJamOn(t, sharingServer, "")
 			must(j.app.Exec(j.ctx, `CREATE FUNCTION total() RETURNS trigger LANGUAGE plpgsql AS $$BEGIN
 				UPDATE accounts SET n=n+NEW.id WHERE id=0; RETURN NEW; EXCEPTION WHEN `+handler+`; END$$;
 				CREATE TRIGGER total AFTER INSERT ON other FOR EACH ROW EXECUTE FUNCTION total()`))(j)
@@ -73,7 +78,7 @@ func TestPostgresALoneCommitCatchesNoLimitOfTheEngine(t *testing.T) {
 	for name, handler := range map[string]string{"swallows": "NULL", "also wipes the clock": "RESET ALL"} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			j := newJam(t, "")
+			j := newJamOn(t, sharingServer, "")
 			must(j.app.Exec(j.ctx, `CREATE FUNCTION count_sale() RETURNS void LANGUAGE plpgsql AS $$BEGIN
 				UPDATE accounts SET n=n+1 WHERE id=0; EXCEPTION WHEN OTHERS OR query_canceled THEN `+handler+`; END$$`))(j)
 			j.hold("SELECT FROM accounts WHERE id=0 FOR UPDATE")
@@ -95,7 +100,7 @@ func TestPostgresALoneCommitLeavesTheRoleOfTheLogin(t *testing.T) {
 	j, url, role := newTenants(t)
 	must(0, must(store.Open(j.ctx, postgres.Server(url)))(j).Close())(j)
 	must(j.app.Exec(j.ctx, "GRANT ALL ON ALL TABLES IN SCHEMA public TO PUBLIC; GRANT ALL ON ALL SEQUENCES IN SCHEMA public TO PUBLIC"))(j)
-	s := must(store.Open(j.ctx, postgres.Server(url+"&role="+role, postgres.WithMaxConns(1))))(j)
+	s := must(store.Open(j.ctx, sharingServer(url+"&role="+role, postgres.WithMaxConns(1))))(j)
 	defer s.Close()
 	hasRole := "SELECT 1/(current_user='" + role + "' AND session_user<>current_user)::int"
 	for i, change := range []string{"'role','none',false", "'role','none',true", "'session_authorization','" + role + "',false"} {
@@ -119,7 +124,7 @@ func TestPostgresBatchesAreTransactionBlocks(t *testing.T) {
 func TestPostgresSessionIsTheEnginesAgainAfterACommit(t *testing.T) {
 	t.Parallel()
 	j, url, role := newTenants(t)
-	s := must(store.Open(j.ctx, postgres.Server(url+"&work_mem=99kB", postgres.WithMaxConns(1))))(j)
+	s := must(store.Open(j.ctx, sharingServer(url+"&work_mem=99kB", postgres.WithMaxConns(1))))(j)
 	defer s.Close()
 	look := func() string {
 		const session = "SELECT current_user||session_user||string_agg(name||'='||setting,' ')||(to_regclass('staged') IS NULL) FROM pg_settings"
@@ -143,7 +148,7 @@ func TestPostgresCommitsLeaveAPoolersSessionAsItWas(t *testing.T) {
 	must(app.Exec(j.ctx, "SET work_mem='99kB'; SET app.region='north'; CREATE TEMP TABLE scratch(n int)"))(j) // as the pooler's connect_query would
 	const check = "SELECT 1/(current_setting('work_mem')||current_setting('TimeZone')||current_setting('search_path')||current_setting('app.region')='99kBAsia/Tokyoacmenorth')::int"
 	for name, opts := range map[string][]postgres.Option{"alone": nil, "named": {postgres.WithSessionSettings("app.region", "app.absent")}} {
-		s := must(store.Open(j.ctx, postgres.Server(pooled+"&TimeZone=Asia/Tokyo&search_path=acme", opts...)))(j)
+		s := must(store.Open(j.ctx, sharingServer(pooled+"&TimeZone=Asia/Tokyo&search_path=acme", opts...)))(j)
 		defer s.Close()
 		for round := range 2 {
 			j.applyAll(s, fmt.Sprint(name, round), check, "SELECT app.configure('work_mem','1MB',false),app.configure('TimeZone','UTC',false)", check)
@@ -159,7 +164,7 @@ func TestPostgresCommitsLeaveAPoolersSessionAsItWas(t *testing.T) {
 func TestPostgresBatchesOutliveADeferrableConstraint(t *testing.T) {
 	t.Parallel()
 	j, url, _ := newTenants(t)
-	s := must(store.Open(j.ctx, postgres.Server(url)))(j)
+	s := must(store.Open(j.ctx, sharingServer(url)))(j)
 	defer s.Close()
 	j.applyAll(s, "before", "SELECT", "SELECT")
 	must(j.app.Exec(j.ctx, "DROP TABLE app.seats"))(j)
@@ -173,6 +178,7 @@ func TestPostgresBatchesOutliveADeferrableConstraint(t *testing.T) {
 
 // BenchmarkPostgresStepsWithAnInsert has callers await one step after the other.
 func BenchmarkPostgresStepsWithAnInsert(b *testing.B) {
+	shared := []postgres.Option{postgres.WithSharedTransactions()}
 	for _, c := range []struct {
 		name    string
 		callers int
@@ -183,9 +189,11 @@ func BenchmarkPostgresStepsWithAnInsert(b *testing.B) {
 		{name: "callers=1", callers: 1},
 		{name: "callers=256", callers: 256},
 		{name: "PgBouncer", callers: 256, pooled: true},
-		{name: "PgBouncer with named settings", callers: 256, pooled: true, opts: []postgres.Option{postgres.WithSessionSettings()}},
-		{name: "1000 deferred keys and a trigger elsewhere", callers: 256, ddl: []string{deferredKeys(1000), deferredTriggerOn("keyed_1")}},
-		{name: "1000 deferred keys and a trigger here", callers: 256, ddl: []string{deferredKeys(1000), deferredTriggerOn("sales")}},
+		{name: "shared,callers=1", callers: 1, opts: shared},
+		{name: "shared,callers=256", callers: 256, opts: shared},
+		{name: "shared,PgBouncer with named settings", callers: 256, pooled: true, opts: append(shared, postgres.WithSessionSettings())},
+		{name: "shared,1000 deferred keys and a trigger elsewhere", callers: 256, opts: shared, ddl: []string{deferredKeys(1000), deferredTriggerOn("keyed_1")}},
+		{name: "shared,1000 deferred keys and a trigger here", callers: 256, opts: shared, ddl: []string{deferredKeys(1000), deferredTriggerOn("sales")}},
 	} {
 		b.Run(c.name, func(b *testing.B) {
 			callers, url := c.callers, postgrestest.Database(b)

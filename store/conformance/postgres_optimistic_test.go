@@ -9,12 +9,13 @@ import (
 	"github.com/quorate/quorate/internal/testing/wire"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
+	"github.com/quorate/quorate/store/postgres"
 	"github.com/quorate/quorate/store/postgres/postgrestest"
 )
 
 // Whatever undoes an optimistic batch, only the commit that caused it fails, and all else happens once.
 func TestPostgresOptimisticBatchFallsBack(t *testing.T) {
-	eng := openPostgres(t, postgrestest.Schema(t))
+	eng := openPostgres(t, postgrestest.Schema(t), postgres.WithSharedTransactions())
 	defer eng.Close()
 	if err := eng.Define(t.Context(), []string{"CREATE TABLE app(id text)"}); err != nil {
 		t.Fatal(err)

@@ -3,9 +3,13 @@ package conformance
 import (
 	"fmt"
 	"math/rand/v2"
+	"slices"
 	"testing"
 
+	"github.com/quorate/quorate/actor"
 	"github.com/quorate/quorate/internal/testing/testkit"
+	"github.com/quorate/quorate/store"
+	"github.com/quorate/quorate/store/engine"
 	"github.com/quorate/quorate/store/postgres"
 )
 
@@ -52,6 +56,51 @@ func TestPostgresOwnTransactionsMeanWhatPgxMeans(t *testing.T) {
 				batches = append(batches, batch)
 			}
 			j.compareWithPgx(j.preparedSource(way, url, opts), false, batches)
+		})
+	}
+}
+
+func TestPostgresGivesEachCommitWithSQLItsOwnTransaction(t *testing.T) {
+	t.Parallel()
+	const commits, stamp = 20, "INSERT INTO stamps VALUES(pg_current_xact_id())"
+	for name, c := range map[string]struct {
+		server   func(string, ...postgres.Option) engine.Source
+		isShared bool
+	}{
+		"by default":             {postgres.Server, false},
+		"WithSharedTransactions": {sharingServer, true},
+	} {
+		t.Run(name, func(t *testing.T) {
+			j := newJamOn(t, c.server, "")
+			must(j.app.Exec(j.ctx, "CREATE TABLE stamps(tx xid8)"))(j)
+			check := func(what string) {
+				var rows, transactions int
+				count := "WITH taken AS (DELETE FROM stamps RETURNING tx) SELECT count(*),count(DISTINCT tx) FROM taken"
+				must(0, j.app.QueryRow(j.ctx, count).Scan(&rows, &transactions))(j)
+				if rows != commits || (transactions < commits) != c.isShared {
+					t.Errorf("%d %s had %d transactions", rows, what, transactions)
+				}
+			}
+
+			j.applyAll(j.s.Sync(), "commit", slices.Repeat([]string{stamp}, commits)...)
+			check("commits")
+
+			hot := store.NewExecution("counter")
+			must(j.s.Save(j.ctx, hot).Await(j.ctx))(j)
+			allAreQueued := make(chan struct{})
+			var updates []*actor.UpdateFuture
+			for range commits {
+				updates = append(updates, j.s.Update(j.ctx, hot.ID, func(c *store.Commit) error {
+					<-allAreQueued
+					c.Exec(stamp)
+					return nil
+				}))
+			}
+			close(allAreQueued)
+			for _, update := range updates {
+				must(update.Await(j.ctx))(j)
+			}
+			check("updates of one execution")
 		})
 	}
 }

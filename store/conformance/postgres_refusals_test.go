@@ -16,7 +16,7 @@ import (
 
 func TestPostgresLoadsPassRefusedCommits(t *testing.T) {
 	ctx := t.Context()
-	source := postgres.Server(postgrestest.Schema(t), postgres.WithMaxConns(8), postgres.WithDialContext(delay.Dialer(10*time.Millisecond)))
+	source := sharingServer(postgrestest.Schema(t), postgres.WithMaxConns(8), postgres.WithDialContext(delay.Dialer(10*time.Millisecond)))
 	s, err := actor.Open(ctx, source)
 	if err != nil {
 		t.Fatal(err)

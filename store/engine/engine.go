@@ -110,6 +110,10 @@ type Traits struct {
 	// separately, whole requests and responses are held in memory, and there are no interactive
 	// transactions. The name "rqlite" implies it.
 	Replicated bool
+
+	// SharesTransactions lets commits with the application's statements share a transaction in the
+	// PostgreSQL dialect. Otherwise each gets its own. It has no effect in the SQLite dialect.
+	SharesTransactions bool
 }
 
 // Dialect identifies a family of SQL databases.

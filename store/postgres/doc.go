@@ -38,7 +38,7 @@
 //
 // Your own statements in a commit or a workspace transaction run with the server's planner
 // settings. Use your own connection for any other SQL. Your statements in a commit stay prepared
-// only for their batch, and their session changes end with the commit. If they have times,
+// only for their transaction, and their session changes end with the commit. If they have times,
 // durations or bytes as arguments, the engine needs an extra round trip to look up the parameter
 // types.
 //
@@ -48,6 +48,10 @@
 // [engine.ErrLocked] after waiting 200 ms for another transaction's lock, unless the connection
 // string sets lock_timeout. Interactive transactions and queries wait until their context ends, and
 // schema changes retry until then.
+//
+// A commit with your statements has its own transaction, unless you use [WithSharedTransactions].
+// Such transactions may use half of the pool. The documentation of store.Commit.Exec describes
+// their timeouts.
 //
 // When a batch of Quorate's own writes is blocked, the blocked writes are separated from it, and
 // wait on a limited share of the connections:
@@ -70,7 +74,7 @@
 //   - If a write shares a batch with similar writes that are blocked, such as commits with the same
 //     statement, it waits until those have been identified. That takes about one request per write.
 //   - Synchronous store writes, deletions, replays and Exec each need a connection for their first
-//     attempt, so hundreds of blocked calls form a queue. Deletions, replays and Exec fail with
+//     attempt, so hundreds of blocked calls form a queue. Replays and Exec fail with
 //     [engine.ErrLocked] after that attempt.
 //   - Reads, lease renewals and batches bypass that queue, but need a free connection. They wait
 //     long only if the whole pool is taken by slow statements in Exec, or by blocked calls with a

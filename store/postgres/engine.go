@@ -113,6 +113,8 @@ func (e *Engine) Traits() engine.Traits {
 		Readers:          max(1, min(4, n/2)),
 		Counts:           true,
 		Arrays:           true,
+
+		SharesTransactions: e.opts.sharesTransactions,
 	}
 }
 

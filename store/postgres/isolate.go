@@ -219,8 +219,8 @@ func (iso *isolation) separatesCommits() bool {
 // warnOfUnsharedSteps says why a boundary does not separate commits, and what helps.
 func (e *Engine) warnOfUnsharedSteps(iso *isolation) {
 	reason := "a pooler, a proxy, a login trigger or AfterConnect may have prepared the session"
-	cure := "fleet.WithOwnTransaction() runs them side by side, and postgres.WithSessionSettings() lets them share batches"
-	const onlyOwn = "fleet.WithOwnTransaction() runs them side by side; postgres.WithSessionSettings() does not help here"
+	cure := "remove postgres.WithSharedTransactions() to run them side by side, or add postgres.WithSessionSettings() to let them share batches"
+	const onlyOwn = "remove postgres.WithSharedTransactions() to run them side by side; postgres.WithSessionSettings() does not help here"
 	switch {
 	case iso.session.hasTemporary:
 		reason, cure = "others have made temporary tables on the session", onlyOwn

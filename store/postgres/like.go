@@ -37,8 +37,7 @@ import (
 //     the transactions of event logs, with an [*engine.StatementError]. Your direct calls of
 //     [Engine.Exec] and [Engine.Query] run without the hooks.
 //   - Settings and a role that AfterConnect sets are kept, with the exceptions below. If
-//     AfterConnect runs SQL, each step with statements gets its own transaction, unless you use
-//     [WithSessionSettings].
+//     AfterConnect runs SQL, [WithSharedTransactions] also needs [WithSessionSettings].
 //   - Where pgx would try both TLS and plain text, as it does without an sslmode, the engine uses
 //     only TLS for remote hosts.
 //   - The pool's health checks, query mode and registered types do not apply.

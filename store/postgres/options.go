@@ -32,8 +32,9 @@ type options struct {
 	logger        *slog.Logger
 	model         *model // nil unless the engine comes from [Like]
 
-	sessionSettings []string
-	namesSettings   bool // sessionSettings was given, if only as an empty list
+	sharesTransactions bool
+	sessionSettings    []string
+	namesSettings      bool // sessionSettings was given, if only as an empty list
 }
 
 func newOptions(opts []Option) (*options, error) {
@@ -105,17 +106,26 @@ func WithMaxResponse(bytes int64) Option { return func(o *options) { o.maxRespon
 // loses a prepared statement.
 func WithUnpreparedStatements() Option { return func(o *options) { o.unprepared = true } }
 
-// WithSessionSettings lets the engine batch commits that contain your own SQL, even if connections
-// are set up by a pooler's connect_query, a login trigger or an AfterConnect hook. names lists the
-// custom settings that this setup makes, such as app.region. Pass no names if there are none. You
-// need not list settings from the connection string, ALTER ROLE or ALTER DATABASE.
+// WithSharedTransactions lets commits that contain your own SQL share one transaction, called a
+// batch. That is several times faster than the default, which gives each such commit its own
+// transaction. But the commits of a batch have one transaction id and one value of now(), so a
+// trigger that records one change per transaction misses changes. The documentation of
+// store.Commit.Exec lists what they share.
 //
-// The engine needs the names because it resets the session between the commits of a batch, and
-// PostgreSQL cannot list the custom settings to restore afterwards.
+// A definition with fleet.WithOwnTransaction keeps its separate transactions.
+func WithSharedTransactions() Option { return func(o *options) { o.sharesTransactions = true } }
+
+// WithSessionSettings lets the engine reset a session after your SQL, even if connections are set
+// up by a pooler's connect_query, a login trigger or an AfterConnect hook. On such connections,
+// [WithSharedTransactions] has no effect without it. names lists the custom settings that this
+// setup makes, such as app.region. Pass no names if there are none. You need not list settings
+// from the connection string, ALTER ROLE or ALTER DATABASE.
 //
-// Without this option, each commit with your SQL gets its own transaction on such connections.
-// Writes without your SQL do not wait for those commits. If a SQL function that a commit calls
-// changes a session-level setting, the change stays on the connection, as with pgx.
+// The engine needs the names because it resets the session after each commit, and PostgreSQL
+// cannot list the custom settings to restore afterwards.
+//
+// Without this option, if a SQL function that a commit calls changes a session-level setting on
+// such a connection, the change stays there, as with pgx.
 //
 // With this option, that change ends with the commit, and any custom setting that you do not list
 // is reset. Behind a pooler, the reset affects the pooler's other clients too.

@@ -1,4 +1,4 @@
-// Command transactions measures steps that have a real transaction, as with fleet.WithOwnTransaction: beside River's
+// Command transactions measures steps that have a real transaction, as they do by default: beside River's
 // JobCompleteTx, behind PgBouncer, and with a send in each. It starts a PostgreSQL and a PgBouncer of its own, in the
 // temporary folder, whose disk sets the time of a flush. Run it in the root of the repository:
 //

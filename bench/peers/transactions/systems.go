@@ -45,7 +45,7 @@ type quorate struct {
 }
 
 func openQuorate(ctx context.Context, url string, sends bool) (system, error) {
-	f, err := fleet.Open(ctx, postgres.Server(url, postgres.WithLogger(errorLog)), fleet.WithOwnTransaction(), fleet.WithLogger(errorLog))
+	f, err := fleet.Open(ctx, postgres.Server(url, postgres.WithLogger(errorLog)), fleet.WithLogger(errorLog))
 	if err != nil {
 		return nil, err
 	}

@@ -67,15 +67,19 @@ func (s *service) deferOnParents(statement string) {
 	s.exec("CREATE CONSTRAINT TRIGGER late AFTER INSERT ON parents INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION late()")
 }
 
+func openBatching(t *testing.T, address string) *service {
+	return newService(t, postgres.Server(address, postgres.WithSharedTransactions()), openPool(t, address))
+}
+
 // openBatchingBehindPooler returns a service whose fleet alone goes through PgBouncer, which has one session.
 func openBatchingBehindPooler(t *testing.T) *service {
 	address := postgrestest.Database(t)
 	bouncer := pgcluster.NewBouncer(t, address, "default_pool_size = 1")
-	return newService(t, postgres.Server(bouncer.URL, postgres.WithSessionSettings()), openPool(t, address))
+	return newService(t, postgres.Server(bouncer.URL, postgres.WithSharedTransactions(), postgres.WithSessionSettings()), openPool(t, address))
 }
 
 func TestATriggerStaysDeferredBesideAnImmediateOneOfItsName(t *testing.T) {
-	s := openService(t, postgrestest.Database(t))
+	s := openBatching(t, postgrestest.Database(t))
 	s.exec(deferredInvoices)
 	s.exec("CREATE TABLE quotes(id text)")
 	s.exec("CREATE CONSTRAINT TRIGGER total AFTER INSERT ON quotes DEFERRABLE FOR EACH ROW EXECUTE FUNCTION total()")
@@ -92,7 +96,7 @@ func TestATriggerStaysDeferredInASchemaThatTheRoleMayNotUse(t *testing.T) {
 	migrate(t, roles.Owner)
 	admin := compat.Database{Engine: compat.Postgres, Address: postgrestest.Require(t)}
 	pool := openPool(t, withPath(t, admin, pathOf(t, roles.Owner)).Address)
-	s := newService(t, postgres.Server(roles.App.Address), pool)
+	s := newService(t, postgres.Server(roles.App.Address, postgres.WithSharedTransactions()), pool)
 	s.exec("CREATE SCHEMA private; SET LOCAL search_path=private;" + deferredInvoices)
 	s.exec("CREATE VIEW invoices AS TABLE private.invoices")
 	s.exec("CREATE VIEW lines AS TABLE private.lines")
@@ -136,7 +140,7 @@ func TestADeferredTriggerMayOutlastTheStatementTimeout(t *testing.T) {
 	keys := address.Query()
 	keys.Set("statement_timeout", "500")
 	address.RawQuery = keys.Encode()
-	s := openService(t, address.String())
+	s := openBatching(t, address.String())
 	s.exec(deferredOrders)
 	s.deferOnParents("PERFORM pg_sleep(0.7)")
 	tx := s.begin()
@@ -153,7 +157,7 @@ func TestADeferredTriggerMayOutlastTheStatementTimeout(t *testing.T) {
 func TestATriggerThatRaisesAnErrorOfSessionsFailsTheAttempt(t *testing.T) {
 	for _, code := range []string{"25006", "26000", "28000"} {
 		t.Run(code, func(t *testing.T) {
-			s := openService(t, postgrestest.Database(t))
+			s := openBatching(t, postgrestest.Database(t))
 			s.exec(deferredOrders)
 			s.deferOnParents("RAISE SQLSTATE '" + code + "'")
 			s.sendWrites("a", 1, "INSERT INTO parents VALUES('#')")
@@ -165,7 +169,7 @@ func TestATriggerThatRaisesAnErrorOfSessionsFailsTheAttempt(t *testing.T) {
 }
 
 func TestADeferredKeyFailsOnlyItsOwnAmongConcurrentSteps(t *testing.T) {
-	s := openService(t, postgrestest.Database(t))
+	s := openBatching(t, postgrestest.Database(t))
 	s.exec(deferredOrders)
 	var attempts atomic.Int64
 	workflow := flow.Define(s.Fleet, "fan", func(r *flow.Run, statements []string) (failed []int, _ error) {
@@ -210,7 +214,7 @@ func TestARealCommitWhoseAnswerIsLostCountsOnce(t *testing.T) {
 	must(t, err)
 	t.Cleanup(func() { must(t, proxy.Close()) })
 	address.Host = proxy.Addr
-	s := newService(t, postgres.Server(address.String(), postgres.WithUnpreparedStatements()), pool)
+	s := newService(t, postgres.Server(address.String(), postgres.WithSharedTransactions(), postgres.WithUnpreparedStatements()), pool)
 	s.exec(deferredOrders)
 	s.deferOnParents("PERFORM quorate_send('note','n',to_jsonb(NEW.id))")
 	fleet.Job(s.Fleet, "note", noting)
@@ -229,7 +233,7 @@ func TestARealCommitWhoseAnswerIsLostCountsOnce(t *testing.T) {
 }
 
 func TestDeferredTriggersOfConcurrentStepsSeeTheirOwnSettings(t *testing.T) {
-	s := openService(t, postgrestest.Database(t))
+	s := openBatching(t, postgrestest.Database(t))
 	s.exec(deferredOrders)
 	s.deferOnParents("INSERT INTO notes(text) VALUES(current_setting('app.user'))")
 	workflow := flow.Define(s.Fleet, "fan", func(r *flow.Run, users int) ([]none, error) {

@@ -14,7 +14,7 @@ func TestTicksGetTheirOwnTransactions(t *testing.T) {
 	const schedules = 12
 	for name, option := range map[string]fleet.Option{"as timers": nil, "as jobs": fleet.WithHistory(5)} {
 		t.Run(name, func(t *testing.T) {
-			s, _ := openLogged(t, "direct", nil)
+			s, _ := openLogged(t, "direct", sharing)
 			s.exec("CREATE TABLE ticks(schedule int,tx xid8 DEFAULT pg_current_xact_id())")
 			for i := range schedules {
 				fleet.Periodic(s.Fleet, fmt.Sprint("report", i), "@every 1s", func(ctx context.Context, _ time.Time) error {

@@ -36,6 +36,8 @@ const (
 	waitingSteps = "SELECT count(*) FROM pg_stat_activity WHERE datname=current_database() AND wait_event_type='Lock'"
 )
 
+var sharing = []postgres.Option{postgres.WithSharedTransactions()}
+
 // openLogged returns a service whose fleet has options, and the warnings of its engine.
 func openLogged(t *testing.T, way string, engineOptions []postgres.Option, opts ...fleet.Option) (*service, *testkit.Buffer) {
 	address := postgrestest.Database(t)
@@ -54,7 +56,7 @@ func TestOwnTransactionsKeepEachRowOfHistory(t *testing.T) {
 	const each = 10
 	for _, way := range []string{"direct", "PgBouncer"} {
 		t.Run(way, func(t *testing.T) {
-			s, log := openLogged(t, way, nil, fleet.WithOwnTransaction())
+			s, log := openLogged(t, way, nil)
 			handler := fleet.OnCall(fleet.Define[none](s.Fleet, "shelf"), "fill", func(_ context.Context, step *fleet.Step[none], _ none) (none, error) {
 				step.Exec(restock)
 				return none{}, nil
@@ -92,7 +94,7 @@ func (s *service) holdStock() pgx.Tx {
 func TestOwnTransactionsRunSideBySide(t *testing.T) {
 	for _, way := range []string{"direct", "PgBouncer"} {
 		t.Run(way, func(t *testing.T) {
-			s, _ := openLogged(t, way, nil, fleet.WithOwnTransaction())
+			s, _ := openLogged(t, way, sharing, fleet.WithOwnTransaction())
 			s.exec("CREATE TABLE spans(id text,span tstzrange)")
 			s.sendWrites("job", 12, "SELECT pg_sleep(0.1)", "INSERT INTO spans VALUES('#',tstzrange(now(),clock_timestamp()))")
 			s.startWriting()
@@ -112,7 +114,7 @@ func (s *service) soon() context.Context {
 func TestOwnTransactionsThatWaitLeaveTheOnlyConnection(t *testing.T) {
 	for _, way := range []string{"direct", "PgBouncer"} {
 		t.Run(way, func(t *testing.T) {
-			s, _ := openLogged(t, way, []postgres.Option{postgres.WithMaxConns(1)}, fleet.WithOwnTransaction())
+			s, _ := openLogged(t, way, []postgres.Option{postgres.WithMaxConns(1)})
 			holder := s.holdStock()
 			s.sendWrites("job", 2, restock)
 			s.startWriting()
@@ -165,7 +167,7 @@ func TestAStepThatWaitsCanBeTerminated(t *testing.T) {
 				opts = append(opts, fleet.WithOwnTransaction())
 			}
 			address := postgrestest.Database(t)
-			s := newService(t, postgres.Server(address), openPool(t, address), opts...)
+			s := newService(t, postgres.Server(address, sharing...), openPool(t, address), opts...)
 			operator := s
 			if c.isOtherProcess {
 				operator = newService(t, postgres.Server(address), s.pool)
@@ -200,7 +202,7 @@ func TestAStepThatWaitsTwiceDoesNotPassForSlow(t *testing.T) {
 	for name, opts := range map[string][]fleet.Option{"batch": nil, "own": {fleet.WithOwnTransaction()}} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			s, _ := openLogged(t, "direct", nil, opts...)
+			s, _ := openLogged(t, "direct", sharing, opts...)
 			holder := s.holdStock()
 			job := fleet.Job(s.Fleet, "write", writing)
 			s.start()
@@ -376,12 +378,12 @@ func TestOwnTransactionsThatDeadlockAreRepeated(t *testing.T) {
 func TestTheFirstStepThatGoesAloneNamesBothOptions(t *testing.T) {
 	for way, warnings := range map[string]int{"direct": 0, "PgBouncer": 1} {
 		t.Run(way, func(t *testing.T) {
-			s, log := openLogged(t, way, nil)
+			s, log := openLogged(t, way, sharing)
 			s.startWriting()
 			for i := range 2 {
 				s.sendWrites(fmt.Sprint(i), 1, restock)
 				s.await(fmt.Sprint(i+1), "SELECT n FROM stock")
-				for _, option := range []string{"fleet.WithOwnTransaction", "postgres.WithSessionSettings"} {
+				for _, option := range []string{"postgres.WithSharedTransactions", "postgres.WithSessionSettings"} {
 					if got := strings.Count(log.String(), option); got != warnings {
 						t.Errorf("after %d steps, %s is named %d times in: %s", i+1, option, got, log)
 					}
@@ -396,7 +398,7 @@ func TestStepsThatGoOneAtATimeHoldUpNoSend(t *testing.T) {
 	const steps = 40
 	address := postgrestest.Database(t)
 	pool := openPool(t, address)
-	source := postgres.Server(pgcluster.NewBouncer(t, address).URL, postgres.WithLogger(slog.New(slog.DiscardHandler)))
+	source := postgres.Server(pgcluster.NewBouncer(t, address).URL, postgres.WithSharedTransactions(), postgres.WithLogger(slog.New(slog.DiscardHandler)))
 	s := newService(t, source, pool, fleet.WithStore(actor.WithInFlight(1, 0)))
 	var commits []*actor.CommitFuture
 	for range steps {

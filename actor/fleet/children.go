@@ -20,8 +20,9 @@ const Start = "start"
 // call [Fleet.Resume] on the parent. [Fleet.Inspect] on the parent reports such children and parked children,
 // but checks only the ten oldest unfinished ones.
 //
-// A child whose event is parked has not ended, so its parent keeps waiting. To let the parent continue, fail
-// the child in [OnFailure], or define the child job with [WithoutParking].
+// A child job that returns a [Permanent] error ends as failed, unless it has [WithHalt]. A child whose event is parked,
+// for example after its last attempt, has not ended, so its parent keeps waiting. To let the parent continue, fail the
+// child in [OnFailure], or define the child job with [WithoutParking].
 //
 // # Storage
 //

@@ -113,8 +113,7 @@ func (a *address) prepare(ctx context.Context, id string, in any, opts []SendOpt
 		return sending{}, err
 	}
 	s, err := a.Fleet.prepare(ctx, a.Definition, id, a.Kind, nil, opts)
-	s.Event.Data = data // as an argument it would move to the heap
-	a.Fleet.process.CheckFields(a.Definition, s.prefix+id, in)
+	data.PutInto(&s.Event) // as an argument it would move to the heap
 	if a.IsQuestion() {
 		record.MarkQuestion(&s.Event)
 	}

@@ -27,6 +27,9 @@ func Debounce[In any](f *Fleet, name string, quiet time.Duration, run func(ctx c
 	d := Define[store.Object](f, name, append([]Option{WithReuse()}, opts...)...)
 	OnTimer(d, "quiet", func(ctx context.Context, s *Step[store.Object]) error {
 		var last In
+		if err := checkNames(record.KeptPayload(s.to.Commit.Execution), &last); err != nil {
+			return err
+		}
 		if err := unpackInput(s.State, &last); err != nil {
 			return Permanent(fmt.Errorf("the last payload: %w", err))
 		}
@@ -35,6 +38,7 @@ func Debounce[In any](f *Fleet, name string, quiet time.Duration, run func(ctx c
 	})
 	return OnCall(d, Start, func(_ context.Context, s *Step[store.Object], _ In) (struct{}, error) {
 		s.State = s.to.Event.Data
+		record.KeepPayload(s.to.Commit.Execution, record.PayloadOf(&s.to.Event))
 		s.to.Postpone("quiet", quiet)
 		return struct{}{}, nil
 	}, unwrapped)

@@ -40,7 +40,7 @@ const (
 	// JobDone means that the job has succeeded.
 	JobDone = JobState(jobrows.Done)
 	// JobFailed means that the job ended with an error instead of being parked. That happens with [OnJobFailure],
-	// with [WithoutParking], and when a workflow called the job.
+	// with [WithoutParking], and when a parent or a calling workflow gets the error.
 	JobFailed = JobState(jobrows.Failed)
 	// JobCancelled means that the job was cancelled or terminated.
 	JobCancelled = JobState(jobrows.Cancelled)

@@ -7,6 +7,7 @@ import (
 
 	"github.com/quorate/quorate/actor"
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
+	"github.com/quorate/quorate/actor/fleet/internal/rules/fault"
 	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/store"
 )
@@ -82,8 +83,14 @@ func OnCall[S, In, Out any](d *Definition[S], kind string, handle func(ctx conte
 //
 // # Changing the input type
 //
-// A waiting job may have been enqueued before the fields of In were renamed. Rather than run with an empty input,
-// the job fails with a [Permanent] error if both of these are true:
+// You may add and remove fields of In. If a field of a waiting job's input seems to have been renamed, the job waits
+// for a program whose type fits, without using attempts, and [Fleet.Status] reports it. A field seems renamed if the
+// stored value of a field that is gone would fit a new field without omitempty or omitzero, or if a struct has none of
+// its stored fields. An input with data in an unexported field is refused when it is enqueued.
+//
+// JSON that no Go struct has written, such as a map or the input of quorate_send, may lack fields and have unknown
+// keys. So may an input that release 0.12 or earlier has enqueued. Rather than run with an empty input, such a job
+// fails with a [Permanent] error if both of these are true:
 //
 //   - In is a struct that has none of the stored input's fields.
 //   - A value in the stored input could be decoded into a required field of In, which suggests that the field was
@@ -117,10 +124,11 @@ func (f *Fleet) defineJob(name string, opts []Option, run jobFunc) *Definition[s
 		if err != nil {
 			return err
 		}
-		if s.State, err = record.Pack(result); err != nil {
-			return Permanent(fmt.Errorf("the result: %w", err))
+		packed, err := record.PackPayload(result)
+		if err != nil {
+			return fault.BadValue(fmt.Errorf("the result: %w", err))
 		}
-		f.process.CheckFields(name, s.ID, result)
+		s.State = packed.Data
 		if s.to.Commit.Execution.ParentID != "" {
 			s.Result(s.State)
 		}
@@ -144,6 +152,9 @@ func OnJobFailure[In, Out any](job *Method[In, Out], handle func(ctx context.Con
 	mustHaveFunction(job.job.d.name, handle != nil)
 	OnFailure(job.job, func(ctx context.Context, s *Step[store.Object], failure Failure) error {
 		var in In
+		if err := checkNames(record.PayloadOf(&s.to.Event), &in); err != nil {
+			return err
+		}
 		if unpackInput(failure.Data, &in) != nil {
 			return failure
 		}

@@ -7,13 +7,14 @@ import (
 	"sync"
 
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
+	"github.com/quorate/quorate/actor/fleet/internal/rules/fault"
 	"github.com/quorate/quorate/internal/json/statejson"
 	"github.com/quorate/quorate/internal/json/strictjson"
 	"github.com/quorate/quorate/store"
 )
 
-func packPayload(in any) (store.Object, error) {
-	data, err := record.Pack(in)
+func packPayload(in any) (record.Payload, error) {
+	data, err := record.PackPayload(in)
 	if err != nil {
 		return data, &store.InvalidError{Field: "payload", Reason: "cannot be encoded: " + err.Error()}
 	}
@@ -44,16 +45,28 @@ func missesRequiredField(o store.Object, v any) bool {
 	return statejson.CheckKnown(o.Raw(), reflect.TypeOf(v).Elem()) != nil
 }
 
+// checkNames leaves an event to another program, if a field of its payload has another name in the type of *v.
+func checkNames(p record.Payload, v any) error {
+	if err := p.CheckNames(reflect.TypeOf(v).Elem()); err != nil {
+		return fault.Mismatch(err)
+	}
+	return nil
+}
+
 // payloadReader decodes the data of an event into the value that v points to.
 type payloadReader func(e *store.Event, v any) error
 
-// newPayloadReader returns the reader for one handler. A handler with a state or with optional fields may not
-// need their data, so it only warns if all of that is lost. Any handler warns if a part seems to be.
+// newPayloadReader returns the reader for one handler. Nothing tells which fields a payload that is not typed should
+// have. A handler with a state or with optional fields may not need its data, so it only warns if all of that is lost.
+// Any handler warns if a part seems to be.
 func (f *Fleet) newPayloadReader(d *definition, read func(store.Object, any) error) payloadReader {
 	var warned firstTimes
 	return func(e *store.Event, v any) error {
+		if err := checkNames(record.PayloadOf(e), v); err != nil {
+			return err
+		}
 		if err := read(e.Data, v); err != nil {
-			return Permanent(fmt.Errorf("the event's data: %w", err))
+			return fault.BadValue(fmt.Errorf("the event's data: %w", err))
 		}
 		lost := record.ErrIfAllLost(e.Data, v)
 		if lost == nil {
@@ -65,7 +78,7 @@ func (f *Fleet) newPayloadReader(d *definition, read func(store.Object, any) err
 			return nil
 		}
 		if d.job && missesRequiredField(e.Data, v) {
-			return Permanent(fmt.Errorf("the event's data: %w", lost))
+			return fault.BadValue(fmt.Errorf("the event's data: %w", lost))
 		}
 		if warned.isFirst(lost.Error()) {
 			f.options.log.Warn("fleet: a handler gets nothing of its event's data, because no field matches; check the json tags", "definition", d.name, "kind", e.Kind, "error", lost)

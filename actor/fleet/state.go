@@ -3,6 +3,7 @@ package fleet
 import (
 	"errors"
 	"fmt"
+	"reflect"
 
 	"github.com/quorate/quorate/actor/fleet/internal/effects"
 	"github.com/quorate/quorate/actor/fleet/internal/rules/fault"
@@ -36,7 +37,14 @@ func (d *Definition[S]) decodeState(x *store.Execution, memo string, state *S) (
 		*raw = x.Context
 		return raw.Raw(), nil
 	}
-	return d.codec.Decode(x.Context.Raw(), memo, state)
+	stored, err = d.codec.Decode(x.Context.Raw(), memo, state)
+	if err != nil || stored == memo { // This type has written the memo.
+		return stored, err
+	}
+	if err := statejson.CheckRenamed(stored, reflect.TypeFor[S]()); err != nil {
+		return stored, fmt.Errorf("%w; rename a field of a state with Migrate, and remove one with RetireFields", err)
+	}
+	return stored, nil
 }
 
 // readState is decodeState for a handler.

@@ -54,8 +54,8 @@ type Status struct {
 	// Limited lists the limits that are currently reached, and how many events wait in each group. It is set only
 	// while events are late.
 	Limited string `json:",omitempty"`
-	// Stranded describes the workflow runs that no running version of the code can continue. It is zero if there
-	// are none.
+	// Stranded describes the workflow runs, jobs and other executions that no running version of the code can
+	// continue. It is zero if there are none.
 	Stranded StrandedRuns `json:",omitzero"`
 	// Waits breaks down why events are waiting, which shows whether more workers would help.
 	Waits Waits `json:",omitzero"`

@@ -1,6 +1,7 @@
 package fleet
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -13,6 +14,8 @@ import (
 // StrandedRuns describes workflow runs that are ready to continue, but for which no process has compatible
 // code (see flow.WithVersion). During a rollout, it is normal for a run to be stranded for a few seconds. A
 // sleeping run is not counted until it wakes.
+//
+// It also counts the jobs and other executions that wait for a program whose types fit their input or state.
 type StrandedRuns struct {
 	// Runs is the number of stranded runs. Counting stops at 5,000 across all workflows.
 	Runs store.Count
@@ -35,7 +38,7 @@ func (f *Fleet) lookAtStranded(ctx context.Context, all []Status) error {
 	stranded := make(map[string]StrandedRuns)
 	counted := make(map[string]bool)
 	for _, e := range events {
-		reason := record.CodeAwaited(e.Error)
+		reason := cmp.Or(record.CodeAwaited(e.Error), record.TypeAwaited(e.Error))
 		if reason == "" || e.HasBegun || counted[e.Execution] {
 			continue
 		}

@@ -147,6 +147,9 @@ func (s *workScene) define(f *fleet.Fleet) {
 		return
 	}
 	work := fleet.Job(f, "work", s.attempt, opts...)
+	if s.state == "parked" {
+		harness.KeepParked(work)
+	}
 	flow.Define(f, "order", func(r *flow.Run, in string) (string, error) {
 		pay(r)
 		return flow.SpawnAs(r, "work", work, "acme/work", in).Await()

@@ -27,8 +27,8 @@ func (f *Fleet) Deploy() {
 	f.Fleet = hidden.Of(f.Fleet).Successor()
 }
 
-// waitsForVersion reports whether the fleet has left an event to another version of its workflow.
+// waitsForVersion reports whether the fleet has left an event to another version of its workflow, or of a type.
 func waitsForVersion(e *store.InboxEntry) bool {
 	hasBegun := e.Crashes > 0
-	return e.Passed && !hasBegun && record.WaitsForVersion(e.Error)
+	return e.Passed && !hasBegun && (record.WaitsForVersion(e.Error) || record.TypeAwaited(e.Error) != "")
 }

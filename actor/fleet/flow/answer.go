@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"reflect"
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet"
@@ -98,9 +99,10 @@ func Answer[In, Out any](r *Run, question *fleet.Method[In, Out], timeout time.D
 		o.Due = r.dueAfter(timeout)
 	}
 	o.to.Kind = name
-	o.decide = func(input json.RawMessage) (json.RawMessage, error) {
-		in, err := decode[In](string(input))
-		if err = cmp.Or(checkSize(len(input)), err); err != nil {
+	o.decide = func(payload record.Payload) (json.RawMessage, error) {
+		input := record.Unpack(payload.Data)
+		in, err := decode[In](input)
+		if err = cmp.Or(checkSize(len(input)), err, payload.CheckNames(reflect.TypeFor[In]())); err != nil {
 			return nil, err
 		}
 		out, err := decide(in)
@@ -177,7 +179,7 @@ func (m *machine) offer(answer *operation, e turn.Event) error {
 	input := json.RawMessage(record.Unpack(e.Event.Data))
 	var reply json.RawMessage
 	err := fault.Safely(func() (err error) {
-		reply, err = answer.decide(input)
+		reply, err = answer.decide(record.PayloadOf(&e.Event))
 		return err
 	})
 	if m.misused.Load() {

@@ -21,8 +21,10 @@ import (
 // the run's next commit, and the run occupies no worker while it waits. The error is a [*StepError] that wraps an
 // error of [fleet.Method.Call], such as a [*fleet.RejectedError].
 //
-// If a run calls a job and the job fails permanently, the job ends as failed and the run gets its error. If the job's
-// [fleet.OnJobFailure] callback also fails, the job is parked instead. The run waits for as long as a call is parked.
+// If a called job returns a [fleet.Permanent] error, or uses up the attempts that [fleet.WithMaxAttempts] has set, the
+// job ends as failed and the run gets its error. The job is parked instead if it uses up the default attempts, if it
+// cannot decode its input or encode its result, or if its [fleet.OnJobFailure] callback fails. The run waits for as long
+// as a call is parked.
 //
 // Before a failed or cancelled run compensates, it withdraws (cancels) the calls that have no reply yet. A
 // withdrawn call is dropped if it is queued, in backoff or parked, and is awaited if its handler is running. If the
@@ -94,7 +96,7 @@ func request[In, Out any](r *Run, kind runlog.Kind, name string, method *fleet.M
 	o.mayAsk = to.IsQuestion() || !expectsNothing && to.Kind != fleet.Start
 	// A request that was cancelled before it was sent keeps its input, since reopenLosers may send it after all.
 	if o.State == runlog.Waiting || o.State == runlog.Cancelled && o.Event == "" {
-		o.input = input
+		o.input = turn.Input{JSON: input, IsTyped: record.HasFields(in)}
 	}
 	if o.State == runlog.Waiting {
 		r.require("the input of "+string(kind), name, err)
@@ -151,7 +153,7 @@ func (m *machine) sendRequest(o *operation) error {
 		o.Child, m.log.children[id] = id, o.Entry
 	}
 	m.log.set(o.Entry, runlog.Running)
-	m.log.changedBytes, o.input, m.unsaved = m.log.changedBytes+len(o.input), nil, true
+	m.log.changedBytes, o.input, m.unsaved = m.log.changedBytes+len(o.input.JSON), turn.Input{}, true
 	return nil
 }
 

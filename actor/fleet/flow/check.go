@@ -11,7 +11,6 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/admin/queued"
 	"github.com/quorate/quorate/actor/fleet/internal/effects"
 	"github.com/quorate/quorate/actor/fleet/internal/executor/turn"
-	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/actor/fleet/internal/format/runlog"
 	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/store"
@@ -83,11 +82,13 @@ type Finding struct {
 // warning is logged. To avoid that, guard the new step with [Run.Changed], or let the Undo use a key from
 // [Run.NextKey].
 //
-// If you rename a field of a message type, messages that were sent earlier but not yet received are decoded with the
-// zero value in that field. That logs a warning, but does not park the run.
+// # Renamed fields
+//
+// A run waits or is parked if a field of its input, of a message or of a result seems to have been renamed. JSON that
+// no Go struct has written may lack fields and have unknown keys, so it is checked only from the run's first read of it.
 //
 // If you remove one field of a stored value and add another of the same type, Quorate treats the change as a rename,
-// and parks the affected runs. If it is not a rename, add omitzero to the new field's JSON tag, and keep at least one
+// and stops the affected runs. If it is not a rename, add omitzero to the new field's JSON tag, and keep at least one
 // of the old fields. An input, a message or a child's result may hold extra fields that your type lacked when the run
 // first read the value. These are never mistaken for renamed fields.
 func Check[In, Out any](ctx context.Context, workflow *fleet.Method[In, Out]) (findings []Finding, err error) {
@@ -114,7 +115,8 @@ func Check[In, Out any](ctx context.Context, workflow *fleet.Method[In, Out]) (f
 				return nil, fmt.Errorf("check %q: %w", it.ID, err)
 			}
 			if start := starts[it.ID]; start != nil && start.First.Event.Kind == fleet.Start {
-				found = Finding{ID: it.ID, Err: w.accepts(json.RawMessage(record.Unpack(start.First.Event.Data)))}
+				found = Finding{ID: it.ID}
+				_, found.Err = w.inputOf(&start.First.Event)
 			}
 			if found.Err != nil || len(found.Anew) > 0 {
 				findings = append(findings, found)

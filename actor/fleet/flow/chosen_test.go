@@ -161,10 +161,10 @@ func TestOperatorsEndAChildBeforeItReusesAnID(t *testing.T) {
 		f := open(t, eng)
 		job := fleet.Job(f, "job", func(_ context.Context, in string) (string, error) {
 			if in == "" {
-				return "", fleet.Permanent(errSoldOut)
+				return "", errSoldOut
 			}
 			return in, nil
-		})
+		}, fleet.WithMaxAttempts(1))
 		w := flow.Define(f, "w", func(r *flow.Run, _ string) (string, error) {
 			return flow.SpawnAs(r, "job", job, r.ID()+"/j", "").Await()
 		})

@@ -1,10 +1,11 @@
 package flow
 
 import (
-	"encoding/json"
 	"strings"
 	"time"
 
+	"github.com/quorate/quorate/actor/fleet/internal/executor/turn"
+	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/actor/fleet/internal/format/runlog"
 )
 
@@ -25,11 +26,11 @@ func (r *Run) ContinueAsNew(in any) error {
 	if !r.dry && !r.m.isClosing() {
 		r.require("the next input of", r.m.name, err)
 	}
-	return continuation{input}
+	return continuation{turn.Input{JSON: input, IsTyped: record.HasFields(in)}}
 }
 
 // continuation is the error that carries the next input from the function to Run.call.
-type continuation struct{ input json.RawMessage }
+type continuation struct{ input turn.Input }
 
 func (continuation) Error() string { return "the run continues as new" }
 
@@ -44,7 +45,7 @@ func (m *machine) continueAsNew() error {
 	m.voidEndedSteps()
 	old, next := m.lastHeader(), newJournal(nil)
 	// The new input keeps the digest of the run's first input, with which later starts are compared.
-	next.begin(m.run.next, runlog.StartDigest(m.log.entries[0]))
+	next.begin(*m.run.next, runlog.StartDigest(m.log.entries[0]))
 	// The run's clock must not go backwards, even if an earlier worker's clock was ahead.
 	next.entries[0].Ended = max(next.entries[0].Ended, m.run.clock.now)
 	for _, e := range m.log.entries {

@@ -39,8 +39,9 @@
 // # Steps
 //
 // [Do] runs a function and stores its result. A step that fails is retried with backoff, by default for 25 attempts
-// over about an hour, and then Do returns a [*StepError]. A step that is interrupted by a crash runs again, with the
-// same key argument, so pass that key to other services as an idempotency key.
+// over about an hour, and then the run is parked. Do returns a [*StepError] after a [fleet.Permanent] error, or after
+// the attempts that you have set with [fleet.WithMaxAttempts]. A step that is interrupted by a crash runs again, with
+// the same key argument, so pass that key to other services as an idempotency key.
 //
 // A step's name may have up to 200 bytes. A name that is used again, as in a loop, is numbered: "poll", "poll#2".
 // Each input and result must fit into 1 MiB of JSON, and decode to the same value again.

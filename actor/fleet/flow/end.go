@@ -180,7 +180,7 @@ func (r *Run) reopenLosers(awaited *operation) {
 		return
 	}
 	for _, o := range awaited.choices() {
-		canStart := o.do != nil || len(o.input) > 0
+		canStart := o.do != nil || len(o.input.JSON) > 0
 		if o.State == runlog.Cancelled && !o.isDetached && canStart {
 			o.Due, o.Ended, r.queue = 0, 0, append(r.queue, o)
 			r.m.log.set(o.Entry, runlog.Waiting)

@@ -312,7 +312,11 @@ func (m *machine) recordFailure(o *operation, f attempt.Failure) {
 		_, mistaken = panicked.Value.(mistake)
 		m.turn.Worker.Warn("a step panics", fmt.Errorf("step %q: %w\n%s", o.Name, f.Err, panicked.Stack))
 	}
-	switch state := countFailure(o.Entry, o.policy, f); {
+	state := countFailure(o.Entry, o.policy, f)
+	isOutage := state == runlog.Parked && !mistaken && !o.policy.Halt
+	switch {
+	case isOutage && m.run.hasLost(o): // The run may never need the step, so that must not hold it up.
+		m.log.forgive(o.Entry)
 	case mistaken, state == runlog.Parked:
 		o.Due = 0
 		m.log.set(o.Entry, runlog.Parked)
@@ -328,6 +332,11 @@ func (m *machine) recordFailure(o *operation, f attempt.Failure) {
 	}
 }
 
+// hasLost reports whether the function has gone on with a rival of a step. r may be nil.
+func (r *Run) hasLost(o *operation) bool {
+	return r != nil && o.raced && !slices.Contains(r.awaited.choices(), o)
+}
+
 // countFailure notes a failed attempt in its entry, and returns the state that follows.
 func countFailure(e *runlog.Entry, p attempt.Policy, f attempt.Failure) runlog.State {
 	next := f.NextRow(store.InboxEntry{Attempts: e.Attempts - e.Forgiven}, time.Now(), rand.Float64())
@@ -339,7 +348,7 @@ func countFailure(e *runlog.Entry, p attempt.Policy, f attempt.Failure) runlog.S
 	case !next.Parked:
 		e.Due = next.RetryAt.UnixMicro()
 		return runlog.Waiting
-	case e.Kind == runlog.Undo, p.Halt && f.Kind != attempt.Permanent:
+	case e.Kind == runlog.Undo, (p.Halt || p.HasDefaultAttempts) && f.Kind != attempt.Permanent:
 		return runlog.Parked
 	}
 	return runlog.Failed

@@ -35,6 +35,7 @@ type workflow struct {
 	accepts func(input json.RawMessage) error
 	run     func(r *Run, input *runlog.Entry) (json.RawMessage, error)
 
+	inputType   reflect.Type
 	sameResult  func(a, b json.RawMessage) bool // whether two results decode to the same value
 	seenMarkers markerSet
 }
@@ -78,7 +79,7 @@ func Define[In, Out any](f *fleet.Fleet, name string, run func(r *Run, in In) (O
 		r.require("the result of", name, err)
 		return result, nil
 	}}
-	w.sameResult = decodeAlike[Out]
+	w.inputType, w.sameResult = reflect.TypeFor[In](), decodeAlike[Out]
 	w.Settings, w.policy = hidden.Of(f).DefineWorkflow(name, opts, w.takeTurn)
 	w.MaxSteps, w.MaxBytes = cmp.Or(w.MaxSteps, 10_000), cmp.Or(w.MaxBytes, 16<<20)
 	if w.Versions == nil {
@@ -167,10 +168,10 @@ func starts[T any](text json.RawMessage) error {
 // read decodes an entry's value, and returns an error if a field seems to have been renamed since the value was
 // stored.
 //
-// A step's result was written by the workflow's own type, so its text shows which fields that type had. A value from
-// outside the run may never have had the type's fields. So the first read of such a value notes the type's fields in
-// the entry, for later reads to compare, and only warns of a mismatch. The exception is the result of a child or call
-// that [statejson.CheckKnown] refuses.
+// A step's result was written by the workflow's own type, so its text shows which fields that type had. So does a typed
+// payload, whose entry is Fitted from the beginning. Any other value from outside the run may never have had the type's
+// fields. So the first read of such a value notes the type's fields in the entry, for later reads to compare, and only
+// warns of a mismatch. The exception is the result of a child or call that [statejson.CheckKnown] refuses.
 func read[T any](r *Run, e *runlog.Entry) (value T, err error) {
 	t, text := reflect.TypeFor[T](), string(e.Value)
 	if value, err = decode[T](text); err != nil || !statejson.HasFields(t) {

@@ -136,9 +136,9 @@ func (w *workflow) load(t turn.Turn, e turn.Event) (*machine, error) {
 	}
 	m := &machine{workflow: w, id: e.ExecutionID, header: e.Header, log: newJournal(entries), executing: make(map[*runlog.Entry]runningAttempt), outcomes: make(chan outcome)}
 	if len(entries) == 0 {
-		input := json.RawMessage(record.Unpack(e.Event.Data))
-		if err := cmp.Or(checkSize(len(input)), w.accepts(input)); err != nil {
-			return nil, refuse(err)
+		input, err := w.inputOf(&e.Event)
+		if err != nil {
+			return nil, err
 		}
 		m.header.Start = e.Event.ID
 		m.log.begin(input, "")
@@ -152,6 +152,19 @@ func (w *workflow) load(t turn.Turn, e turn.Event) (*machine, error) {
 		}
 	}
 	return m, nil
+}
+
+// inputOf returns the input in a start, or else why the run waits for other code or is refused.
+func (w *workflow) inputOf(start *store.Event) (turn.Input, error) {
+	payload := record.PayloadOf(start)
+	if err := payload.CheckNames(w.inputType); err != nil {
+		return turn.Input{}, fault.Mismatch(err)
+	}
+	input := json.RawMessage(record.Unpack(payload.Data))
+	if err := cmp.Or(checkSize(len(input)), w.accepts(input)); err != nil {
+		return turn.Input{}, refuse(err)
+	}
+	return turn.Input{JSON: input, IsTyped: payload.IsTyped}, nil
 }
 
 func refuse(why error) error { return fleet.Permanent(fmt.Errorf("%w: %w", record.ErrRefused, why)) }

@@ -111,8 +111,8 @@ func TestParentNamesItsParkedChild(t *testing.T) {
 	fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {
 		var mended atomic.Bool
 		job := fleet.Job(f.Fleet, "job", func(context.Context, string) (string, error) {
-			return "ok", map[bool]error{false: fleet.Permanent(errSoldOut)}[mended.Load()]
-		})
+			return "ok", map[bool]error{false: errSoldOut}[mended.Load()]
+		}, fleet.WithMaxAttempts(1))
 		w := fleet.NewMethod[string, string](f.Fleet, "w", fleet.Start)
 		flow.Define(f.Fleet, "w", func(r *flow.Run, how string) (string, error) {
 			switch how {

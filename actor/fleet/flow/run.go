@@ -11,6 +11,8 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/internal/effects"
+	"github.com/quorate/quorate/actor/fleet/internal/executor/turn"
+	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/actor/fleet/internal/format/runlog"
 	"github.com/quorate/quorate/actor/fleet/internal/rules/fault"
 	"github.com/quorate/quorate/actor/fleet/internal/sched/attempt"
@@ -48,7 +50,7 @@ type Run struct {
 	awaited *operation
 	fault   error
 	result  json.RawMessage
-	next    json.RawMessage // the input, if it continues as new
+	next    *turn.Input // if it continues as new
 	failure *runlog.Error
 	culprit string // the step whose error it returned, or else the last whose failure it saw
 
@@ -82,11 +84,11 @@ type operation struct {
 	accepts func(json.RawMessage) error
 
 	to     effects.Address // of a child or call; of an answer, the kind
-	input  json.RawMessage
+	input  turn.Input
 	digest string // of this replay's input
 	mayAsk bool   // if the callee is a workflow, it must take the call for a question, not for a message
 
-	decide func(input json.RawMessage) (reply json.RawMessage, err error) // of an answer
+	decide func(input record.Payload) (reply json.RawMessage, err error) // of an answer
 
 	rivals []*operation // of First
 	field  *field       // of a round of AsTheyEnd that had to wait, in place of rivals
@@ -165,7 +167,7 @@ func (r *Run) call() {
 	broken = fault.Safely(func() (err error) {
 		r.result, err = r.m.workflow.run(r, r.m.log.entries[0])
 		if c, ok := errors.AsType[continuation](err); ok {
-			r.next = c.input
+			r.next = &c.input
 		} else if err != nil {
 			r.failure = runlog.NewError(err)
 			if step, ok := errors.AsType[*StepError](err); ok {

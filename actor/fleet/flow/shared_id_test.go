@@ -43,7 +43,7 @@ func TestCancelOfAChildJobConcernsNoOtherJobOfItsID(t *testing.T) {
 					case "child-in-backoff":
 						return "", fleet.Again(time.Hour)
 					case "child-parked":
-						return "", fleet.Permanent(errSoldOut)
+						return "", errSoldOut
 					case "earlier":
 						takes = 0
 					}
@@ -56,7 +56,7 @@ func TestCancelOfAChildJobConcernsNoOtherJobOfItsID(t *testing.T) {
 					defer mu.Unlock()
 					ran = append(ran, name)
 					return name, nil
-				})
+				}, fleet.WithMaxAttempts(1))
 				w := flow.Define(f, "w", func(r *flow.Run, name string) (string, error) {
 					return flow.SpawnAs(r, "job", job, "j", name).Await()
 				})
@@ -118,10 +118,10 @@ func TestParkedChildJobGetsNoOtherJobsResult(t *testing.T) {
 		f := open(t, eng)
 		job := fleet.Job(f, "job", func(_ context.Context, name string) (string, error) {
 			if name == "child" && !mended.Load() {
-				return "", fleet.Permanent(errSoldOut)
+				return "", errSoldOut
 			}
 			return name, nil
-		})
+		}, fleet.WithMaxAttempts(1))
 		w := flow.Define(f, "w", func(r *flow.Run, name string) (string, error) {
 			return flow.SpawnAs(r, "job", job, r.ID()[:1]+"/j", name).Await()
 		})

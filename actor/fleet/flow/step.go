@@ -10,7 +10,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/format/runlog"
 )
 
-// Do runs a step and returns its result, or a [*StepError] if its last attempt fails. Once its outcome is stored, a
+// Do runs a step and returns its result, or a [*StepError] if the step fails. Once its outcome is stored, a
 // step never runs again. An interrupted step does run again, with the same key, so pass that key to other services as
 // an idempotency key. Replays skip the step's function, so that function must not change the workflow's variables, or
 // call any method of r except ID, Version and Logger.
@@ -20,8 +20,12 @@ import (
 //
 // A step that returns an error or panics is retried like a job. The step may return [fleet.Permanent] or
 // [fleet.Again], and takes the options [fleet.WithMaxAttempts], [fleet.WithRetryPause], [fleet.WithBackoff] and
-// [fleet.WithTimeout]. With [fleet.WithHalt], a step that runs out of attempts parks the run instead of returning its
-// error. [WithSharedCommit] reduces the number of commits for cheap steps.
+// [fleet.WithTimeout]. [WithSharedCommit] reduces the number of commits for cheap steps.
+//
+// A step fails if it returns a Permanent error, or uses up the attempts that WithMaxAttempts has set at any level. If
+// it uses up the default attempts, the run is parked instead, and a retry of the run continues with the step. With
+// [fleet.WithHalt], that also holds for attempts that you have set. A step that has lost in [First] gets the default
+// attempts again and again, until the function awaits it or the run ends.
 //
 // The step's context is cancelled when the run no longer needs the step: the run is cancelled, ends, or calls
 // [Future.Cancel]. [context.Cause] then matches both [ErrCancelled] and [context.Canceled]. The cause does not match
@@ -135,6 +139,10 @@ func dueAfter(d time.Duration) int64 { return time.Now().Add(max(d, 0)).UnixMicr
 // Spawn starts a workflow or a [fleet.Job] as a child, which may run in any process that defines it. If the parent
 // run fails or is cancelled, it cancels its children, and waits for them before it compensates. If the parent
 // succeeds, its children keep running.
+//
+// If a job returns a [fleet.Permanent] error, it ends as failed, and the run gets that error. A job that runs out of
+// attempts, or cannot decode its input or encode its result, is parked. The run then waits for it, unless the job has
+// [fleet.WithoutParking].
 func Spawn[In, Out any](r *Run, name string, child *fleet.Method[In, Out], in In) *Future[Out] {
 	return request(r, runlog.Child, name, child, "", in)
 }

@@ -1,7 +1,6 @@
 package flow
 
 import (
-	"encoding/json"
 	"fmt"
 	"slices"
 	"strings"
@@ -60,6 +59,6 @@ func (w *workflow) checkVersion(version int) error {
 }
 
 // begin gives an empty journal its first entry.
-func (l *journal) begin(input json.RawMessage, digest string) {
-	l.succeed(l.add(&runlog.Entry{Kind: runlog.Input, Digest: digest}), input)
+func (l *journal) begin(input turn.Input, digest string) {
+	l.succeed(l.add(&runlog.Entry{Kind: runlog.Input, Digest: digest, Fitted: input.IsTyped}), input.JSON)
 }

@@ -48,12 +48,11 @@ func (s *Step) SpawnAs(definition, id string, data any) error {
 
 // SpawnTyped is SpawnAs for a handler, with any input.
 func (s *Step) SpawnTyped(to Address, in any) {
-	data, err := record.Pack(in)
+	data, err := record.PackPayload(in)
 	if to.Kind != record.StartKind {
 		err = &store.InvalidError{Field: "method", Reason: "is not of the kind " + record.StartKind}
 	}
 	if err = fault.Permanent(cmp.Or(err, s.CheckID(to.ID))); err == nil {
-		s.checkFields(in)
 		err = s.SpawnAs(to.Definition, to.ID, data)
 	}
 	if err == record.ErrTaken {

@@ -144,14 +144,10 @@ func (s *Step) twin(definition, id string, data any) (twinID string, found bool)
 	if s.Ledger == nil || !s.Ledger.MayHaveTwins() {
 		return "", false
 	}
-	var object store.Object
-	if data != nil {
-		var err error
-		object, err = store.NewObject(data)
-		if err != nil {
-			return "", false
-		}
+	payload, err := record.NewPayload(data)
+	if err != nil {
+		return "", false
 	}
-	event := asked.Event{Definition: definition, Execution: id, Kind: record.StartKind, Data: object.Raw()}
+	event := asked.Event{Definition: definition, Execution: id, Kind: record.StartKind, Data: payload.Data.Raw()}
 	return s.Ledger.Twin(asked.Request{Kind: asked.Child, Event: event, Chosen: id != ""}, s.Within)
 }

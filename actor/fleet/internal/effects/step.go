@@ -130,14 +130,12 @@ func (s *Step) chosenBy() string {
 // that runs again sends the same ones.
 func (s *Step) newEvent(kind string, data any) (store.Event, error) {
 	e := store.Event{Kind: kind, CreatedTime: time.Now().UTC()}
-	if data != nil {
-		var err error
-		if e.Data, err = store.NewObject(data); err != nil {
-			s.Check(fault.Permanent(fmt.Errorf("the data of an event of the kind %q: %w", kind, err)))
-			return e, s.Err
-		}
-		s.checkFields(data)
+	payload, err := record.NewPayload(data)
+	if err != nil {
+		s.Check(fault.Permanent(fmt.Errorf("the data of an event of the kind %q: %w", kind, err)))
+		return e, s.Err
 	}
+	payload.PutInto(&e)
 	if span := record.SpanOf(&s.Event); span.Parent != "" {
 		s.Check(record.SetSpan(&e, span))
 	}
@@ -217,16 +215,15 @@ func (s *Step) Exec(sql string, args ...any) {
 // Result sets what the parent gets.
 func (s *Step) Result(v any) {
 	s.CatchUp()
-	result, err := store.NewObject(v)
+	result, err := record.NewPayload(v)
 	if err == nil {
-		err = record.SetResult(s.Commit.Execution, result)
+		err = record.SetResult(s.Commit.Execution, result.Data)
 	}
 	if err != nil {
 		s.Check(fault.Permanent(fmt.Errorf("the result: %w", err)))
 		return
 	}
-	s.checkFields(v)
-	s.note(asked.Request{Kind: asked.Result, Value: result.Raw()})
+	s.note(asked.Request{Kind: asked.Result, Value: result.Data.Raw()})
 }
 
 // End finishes the execution. [Step.Ended] has to follow.

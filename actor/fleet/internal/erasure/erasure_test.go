@@ -152,6 +152,7 @@ func TestNoTableKeepsTheCustomersText(t *testing.T) {
 		broken := fleet.Job(f, "broken", func(ctx context.Context, n note) (none, error) {
 			return none{}, errors.Join(fleet.Emit(ctx, n), fleet.Permanent(errors.New(n.Text)))
 		})
+		harness.KeepParked(broken)
 		// Retention removes it, and leaves its child.
 		fleet.On(fleet.Define[note](f, "middle", fleet.WithRetention(time.Second, 0)), fleet.Start, func(_ context.Context, s *step, n note) error {
 			s.Spawn("tree", note{Text: n.Text})
@@ -315,7 +316,7 @@ func TestParentThatStaysHearsOfTheEnd(t *testing.T) {
 	harness.Everywhere(t, func(t *testing.T, eng engine.Engine) {
 		ctx, f := t.Context(), open(t, eng)
 		defineTree(f)
-		fleet.Job(f, "broken", func(context.Context, note) (none, error) { return none{}, fleet.Permanent(errors.New("no")) })
+		fleet.Job(f, "broken", func(context.Context, note) (none, error) { return none{}, errors.New("no") }, fleet.WithMaxAttempts(1))
 		type family struct{ IDs, Ends []string }
 		d := fleet.Define[family](f, "parent")
 		spawn := fleet.OnCall(d, "spawn", func(_ context.Context, s *fleet.Step[family], kinds []string) ([]string, error) {

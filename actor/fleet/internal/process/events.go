@@ -36,7 +36,9 @@ func ErrIfReserved(kind string) error {
 
 // NewSend returns an event for an execution.
 func NewSend(definition, id, kind string, data any) (store.Send, error) {
-	e, err := store.NewEvent(kind, data)
+	payload, err := record.NewPayload(data)
+	e, _ := store.NewEvent(kind, nil) // only data can fail
+	payload.PutInto(&e)
 	return store.Send{DefinitionID: definition, ExecutionID: id, Event: e}, cmp.Or(ErrIfOwn(id), err)
 }
 

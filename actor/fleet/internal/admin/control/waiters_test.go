@@ -47,6 +47,7 @@ func TestParentsHearOfParkedChildrenAtAStoppedID(t *testing.T) {
 					}
 					return none{}, nil
 				})
+				harness.KeepParked(job)
 				order := flow.Define(f.Fleet, "order", func(r *flow.Run, _ none) (none, error) {
 					return flow.SpawnAs(r, "sync", job, "account", "bad").Await()
 				})
@@ -83,6 +84,7 @@ func TestParkedChildOfAStoppedParentIsNotReplayed(t *testing.T) {
 					}
 					return none{}, unless(&mended)()
 				})
+				harness.KeepParked(job)
 				order := flow.Define(f.Fleet, "order", func(r *flow.Run, _ none) (none, error) {
 					if chosen {
 						return flow.SpawnAs(r, "ship", job, "parcel", none{}).Await()
@@ -157,6 +159,7 @@ func TestResultNamesAParkedChildBehindAFinishedJob(t *testing.T) {
 			}
 			return none{}, nil
 		})
+		harness.KeepParked(job)
 		order := flow.Define(f.Fleet, "order", func(r *flow.Run, _ none) (none, error) {
 			return flow.SpawnAs(r, "sync", job, "account", "bad").Await()
 		})

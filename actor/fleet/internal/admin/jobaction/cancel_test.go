@@ -66,6 +66,7 @@ func TestCancelSparesTheOtherJobsOfAnID(t *testing.T) {
 
 func TestCancelEndsParkedRunsAndTellsParents(t *testing.T) {
 	onEachEngine(t, func(t *testing.T, r *rig) {
+		harness.KeepParked(r.mail)
 		parent := flow.Define(r.worker, "parent", func(run *flow.Run, in string) (string, error) {
 			return flow.SpawnAs(run, "child", r.mail, "child", in).Await()
 		})

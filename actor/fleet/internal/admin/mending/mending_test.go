@@ -78,6 +78,7 @@ func define(f *fleettest.Fleet) (*bank, *fleet.Method[string, string]) {
 	trips := flow.Define(f.Fleet, "trip", trip, slow)
 	flow.Define(f.Fleet, "reused", trip, slow, fleet.WithReuse())
 	job := fleet.Job(f.Fleet, "job", func(_ context.Context, id string) (string, error) { return "", b.call(id, "pay", "") }, slow)
+	harness.KeepParked(job)
 	flow.Define(f.Fleet, "parent", func(r *flow.Run, in string) (string, error) {
 		if in == "job" {
 			return flow.Spawn(r, "child", job, "child").Await()

@@ -32,7 +32,7 @@ func (ex *Executor) Classify(e *store.InboxEntry, err error) attempt.Failure {
 	case lifecycle.IsExhausted(e) && countsAsFailedAttempt(f):
 		f.Text = "OnFailure: " + f.Text + "\nThe event had failed with: " + originalError
 	// After its last attempt, e is marked as exhausted instead of being parked. Reason then becomes its ExhaustedBy.
-	case ex.hasFallback(e) && ex.reachesHandler(e, err):
+	case ex.hasFallback(e, f) && ex.reachesHandler(e, err):
 		f.HasFallback = true
 		f.Reason = fault.Text(err)
 	}
@@ -45,9 +45,9 @@ func countsAsFailedAttempt(f attempt.Failure) bool {
 	return f.Kind == attempt.Retry || f.Kind == attempt.Permanent
 }
 
-// hasFallback reports whether e is not parked after its last attempt, but goes to OnFailure or ends its job as failed.
-func (ex *Executor) hasFallback(e *store.InboxEntry) bool {
-	return ex.def.OnFailure != nil || ex.isNeverParked(e)
+// hasFallback reports whether e is not parked if f is its last failure, but goes to OnFailure or ends its job as failed.
+func (ex *Executor) hasFallback(e *store.InboxEntry, f attempt.Failure) bool {
+	return ex.def.OnFailure != nil || ex.endsAsFailed(e, f)
 }
 
 // reachesHandler reports whether e, which has failed with err, is an event that a handler can be called for. It must be

@@ -16,25 +16,38 @@ import (
 // An event is normally parked after its last attempt. This file ends certain jobs as failed instead, and replies to
 // their callers, who would otherwise keep waiting.
 
-// isNeverParked reports whether e starts a job that ends as failed after its last attempt, instead of being parked.
-// That applies to all jobs with WithoutParking. It also applies to a job that has no OnFailure and was called by a
-// workflow run. The run acts on the job's error, so no parked event may remain whose replay would run the job later.
-func (ex *Executor) isNeverParked(e *store.InboxEntry) bool {
+// mayEndAsFailed reports whether e starts a job that some last failure ends as failed, instead of parking it.
+func (ex *Executor) mayEndAsFailed(e *store.InboxEntry) bool {
+	return ex.endsAsFailed(e, attempt.Failure{Kind: attempt.Permanent})
+}
+
+// endsAsFailed reports whether e starts a job that ends as failed, instead of being parked, if f is its last failure.
+// That applies to all jobs with WithoutParking. It also applies to a job without OnFailure whose calling run or parent
+// is to act on the error. No parked event may then remain, whose replay would run the job later.
+func (ex *Executor) endsAsFailed(e *store.InboxEntry, f attempt.Failure) bool {
 	if !ex.isJobStart(e) {
 		return false
 	}
-	_, called := record.CallingRunOf(&e.Event)
-	runGetsError := called && ex.def.OnFailure == nil
-	return ex.def.WithoutParking || runGetsError
+	_, isCalled := record.CallingRunOf(&e.Event)
+	isPermanent := f.Kind == attempt.Permanent
+	switch {
+	case ex.def.WithoutParking:
+		return true
+	case ex.def.OnFailure != nil, fault.IsBadValue(f.Err):
+		return false
+	case isCalled:
+		return isPermanent || !ex.def.Policy.HasDefaultAttempts
+	}
+	return isPermanent && !ex.def.Halt && record.StartsChild(e)
 }
 
 // failGivenUpJob ends a job as failed where an ordinary event would be parked. It applies only if e starts a job that
-// is never parked. err is the result of carrying out the verdict v on e.
+// may end so. err is the result of carrying out the verdict v on e.
 //
 // A job without OnFailure ends when err leaves it no further attempt. A job with OnFailure ends here only if OnFailure
 // declines it. The function then returns the result of endJobAsFailed, and in all other cases err unchanged.
 func (ex *Executor) failGivenUpJob(e *store.InboxEntry, v lifecycle.Verdict, err error) error {
-	hasFailed := err != nil && v == lifecycle.Handle && ex.isNeverParked(e)
+	hasFailed := err != nil && v == lifecycle.Handle && ex.mayEndAsFailed(e)
 	// A cancelled task has not used up an attempt.
 	if !hasFailed || ex.task.Cancelled() {
 		return err

@@ -33,7 +33,7 @@ func (ex *Executor) archiveReplacedJob(c *store.Commit) {
 func (ex *Executor) countReplacedSuccess() {
 	replaced := ex.Stored
 	isRecentSuccess := replaced.Status == store.StatusDone && time.Since(replaced.FinishedAt) < cleanup.Lately
-	mayEndAsFailed := ex.def.OnFailure != nil || slices.ContainsFunc(ex.batch.events, ex.isNeverParked)
+	mayEndAsFailed := ex.def.OnFailure != nil || slices.ContainsFunc(ex.batch.events, ex.mayEndAsFailed)
 	if ex.def.Job && isRecentSuccess && mayEndAsFailed {
 		ex.process.Successes.Add(ex.def.Name, replaced.FinishedAt)
 	}

@@ -17,6 +17,7 @@ import (
 	"github.com/quorate/quorate/internal/base/failure"
 	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/internal/base/retry"
+	"github.com/quorate/quorate/internal/json/statejson"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -59,11 +60,13 @@ func Emit[T any](ctx context.Context, value T) error {
 	// Memo and cursor position to the key. Inside a Memo, source.Token replaces the attempt's token.
 	source := code.ledger.Emit(code.memoOf(ctx))
 	entry, err := stream.Encode(code.key+source.Suffix, cmp.Or(source.Token, code.streamToken.token()), value)
+	if err == nil {
+		err = statejson.CheckSkipped(value)
+	}
 	if err != nil {
 		return fault.Permanent(fmt.Errorf("emit: %w", err))
 	}
 	t := code.Call.task
-	t.Process.CheckFields(t.Scheduled.Definition, t.ID, value) // Warn if the encoding has skipped a field.
 	mayWrite := func() bool { return !code.isOver() && t.Host.IsSoleHandler() }
 	a := &stream.Append{Entry: entry, Entitled: mayWrite}
 	if err := code.appendToStream(ctx, a); err != nil {

@@ -44,15 +44,15 @@ func mergeCommit(c, aside *store.Commit) {
 func (t *runTurn) CheckID(id string) error { return t.pending.CheckID(id) }
 
 // packOrFailTurn encodes input as the data of an event. An error is stored in t.pending, and fails the turn.
-func (t *runTurn) packOrFailTurn(input json.RawMessage) store.Object {
-	data, err := record.Pack(input)
+func (t *runTurn) packOrFailTurn(input turn.Input) record.Payload {
+	data, err := record.Pack(input.JSON)
 	t.pending.Check(fault.Permanent(err))
-	return data
+	return record.Payload{Data: data, IsTyped: input.IsTyped}
 }
 
 // Spawn implements [turn.Children]. It adds the child's start to the next commit, and returns the child's id, which is
 // derived from key if the address has none.
-func (t *runTurn) Spawn(key string, to effects.Address, input json.RawMessage) (id string, err error) {
+func (t *runTurn) Spawn(key string, to effects.Address, input turn.Input) (id string, err error) {
 	// Derive the ids from key, and not from the turn's event. If that event is handled again after a Save, it may spawn
 	// other children.
 	restoreIDs := t.pending.Keyed(key)
@@ -75,7 +75,7 @@ func (t *runTurn) CancelChild(id string) {
 // Call implements [turn.Calls]. It adds the call to the next commit, and returns the id of its event. That id is
 // derived from key, for the same reason as in Spawn. If mayAsk is true, the event is marked as a question, so that a
 // workflow that has not declared it does not mistake it for a message.
-func (t *runTurn) Call(key string, to effects.Address, input json.RawMessage, mayAsk bool) string {
+func (t *runTurn) Call(key string, to effects.Address, input turn.Input, mayAsk bool) string {
 	restoreIDs := t.pending.Keyed(key)
 	defer restoreIDs()
 	id := t.pending.Call(to.Definition, to.ID, to.Kind, t.packOrFailTurn(input))

@@ -134,7 +134,7 @@ type Calls interface {
 	CheckID(id string) error
 	// Call adds a call to the next commit, and returns the id of its event, which is derived from key. If mayAsk is
 	// true, the call is marked as a question, so that a workflow does not mistake it for a message.
-	Call(key string, to effects.Address, input json.RawMessage, mayAsk bool) (id string)
+	Call(key string, to effects.Address, input Input, mayAsk bool) (id string)
 	// LookUp reads the state of calls. It detects a lost call only if audit is true: see [replies.Find].
 	LookUp(calls []*runlog.Entry, audit bool) ([]replies.Result, error)
 	// Withdraw makes the next commit ask the callee to drop a call that has not begun. The call's reply shows whether
@@ -151,7 +151,7 @@ type Calls interface {
 type Children interface {
 	// Spawn makes the next commit start a child. If to has no id, the id is derived from key. The errors are those of
 	// [effects.Step.SpawnAs].
-	Spawn(key string, to effects.Address, input json.RawMessage) (id string, err error)
+	Spawn(key string, to effects.Address, input Input) (id string, err error)
 	// CancelChild and CancelChildren make the next commit ask one or all of the running children to end.
 	CancelChild(id string)
 	CancelChildren()
@@ -222,6 +222,12 @@ type Effects struct {
 	// Refused is called if the database refuses Commit, possibly after the turn has ended. It returns the step's entry,
 	// changed to record the failure. If the run must be parked, it also returns the reason.
 	Refused func(refusal error) (failed *runlog.Entry, parking error)
+}
+
+// Input is the input of a child or call.
+type Input struct {
+	JSON    json.RawMessage
+	IsTyped bool // see [record.Payload]
 }
 
 // ChildEnd is a child's result or error.

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"strings"
 
+	"github.com/quorate/quorate/internal/json/statejson"
 	"github.com/quorate/quorate/internal/sql/inboxrow"
 )
 
@@ -15,6 +16,19 @@ var (
 	// fit the journal. That holds for as long as the process lives.
 	ErrOtherVersion = errors.New("the run waits for other code")
 )
+
+// ErrOtherInput leaves any event to a process whose type has the fields of its data. Its text is stored too.
+var ErrOtherInput = errors.New("waits for a program that knows the stored input")
+
+// TypeAwaited returns what does not fit and the cure, if the error in an event's row tells that the event waits for a
+// program with another type of its input or of its execution's state. Otherwise it returns "".
+func TypeAwaited(text string) string {
+	err, detail, _ := strings.Cut(lastReason(text), ": ")
+	if err == ErrOtherInput.Error() || err == statejson.ErrMismatch.Error() {
+		return detail
+	}
+	return ""
+}
 
 // WaitsForVersion reports whether the error in an event's row is [ErrOtherVersion].
 func WaitsForVersion(text string) bool {

@@ -8,8 +8,97 @@ import (
 
 	"github.com/quorate/quorate/internal/base/errortext"
 	"github.com/quorate/quorate/internal/json/jsontype"
+	"github.com/quorate/quorate/internal/json/statejson"
 	"github.com/quorate/quorate/store"
 )
+
+// A missing field and an unknown key look like a renamed field. But JSON from another service may have both, and mean no
+// harm. So an event notes whether a Go struct has written its data, which then shows the fields of that struct.
+
+// typedKey is that note, in the Meta of an event. Releases up to 0.12 did not write it.
+const typedKey = "quorate_typed"
+
+// onlyTyped is the Meta of most events.
+var onlyTyped, _ = store.ParseObject(`{"` + typedKey + `":true}`)
+
+// MarkTyped notes that a Go struct has written an event's data.
+func MarkTyped(e *store.Event) {
+	if e.Meta == (store.Object{}) {
+		e.Meta = onlyTyped
+	} else {
+		_ = e.Meta.Set(typedKey, true)
+	}
+}
+
+// IsTyped reports whether an event was marked so.
+func IsTyped(e *store.Event) bool { return e.Meta.Has(typedKey) }
+
+// HasFields reports whether a value is or holds a struct whose fields JSON writes.
+func HasFields(v any) bool { return v != nil && statejson.HasFields(reflect.TypeOf(v)) }
+
+// Payload is the data of an event, and whether it is typed.
+type Payload struct {
+	Data    store.Object
+	IsTyped bool
+}
+
+// PayloadOf returns the payload of an event.
+func PayloadOf(e *store.Event) Payload { return Payload{e.Data, IsTyped(e)} }
+
+// PackPayload is [Pack] that refuses a value of which JSON would leave out a field.
+func PackPayload(v any) (Payload, error) {
+	data, err := Pack(v)
+	if err == nil {
+		err = statejson.CheckSkipped(v)
+	}
+	return Payload{data, HasFields(v)}, err
+}
+
+// NewPayload is PackPayload for a value that has to encode to an object. It takes a Payload as it is, and nil for {}.
+func NewPayload(v any) (Payload, error) {
+	if p, isEncoded := v.(Payload); isEncoded || v == nil {
+		return p, nil
+	}
+	data, err := store.NewObject(v)
+	if err != nil {
+		return Payload{}, err
+	}
+	if err := statejson.CheckSkipped(v); err != nil {
+		return Payload{}, &store.InvalidError{Field: "data", Reason: "cannot be encoded: " + err.Error()}
+	}
+	return Payload{data, HasFields(v)}, nil
+}
+
+// PutInto makes the payload the data of an event that has its kind. The fleet's own data needs no note.
+func (p Payload) PutInto(e *store.Event) {
+	e.Data = p.Data
+	if p.IsTyped && !strings.HasPrefix(e.Kind, OwnPrefix) && !strings.HasPrefix(e.Kind, ChildPrefix) {
+		MarkTyped(e)
+	}
+}
+
+// CheckNames returns an [ErrOtherInput] if the payload is typed, and one of its fields seems to have another name in t.
+func (p Payload) CheckNames(t reflect.Type) error {
+	if !p.IsTyped {
+		return nil
+	}
+	if err := statejson.CheckRenamed(Unpack(p.Data), t); err != nil {
+		return fmt.Errorf("%w: %w", ErrOtherInput, err)
+	}
+	return nil
+}
+
+// KeepPayload makes a payload the state of an execution.
+func KeepPayload(x *store.Execution, p Payload) {
+	if x.Context = p.Data; p.IsTyped {
+		_ = x.History.Set(typedKey, true)
+	} else {
+		x.History.Delete(typedKey)
+	}
+}
+
+// KeptPayload returns it.
+func KeptPayload(x *store.Execution) Payload { return Payload{x.Context, x.History.Has(typedKey)} }
 
 // ErrIfAllLost reports whether a struct with fields has got none of those of an object, as after a renaming.
 func ErrIfAllLost(o store.Object, decoded any) error {

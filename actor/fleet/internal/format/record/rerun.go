@@ -20,7 +20,7 @@ func metaForRerun(meta store.Object) (kept store.Object) {
 	if meta == (store.Object{}) {
 		return meta
 	}
-	for _, key := range [...]string{valuesMeta, inboxrow.PriorityKey, CallingRunKey, rerunMeta} {
+	for _, key := range [...]string{valuesMeta, inboxrow.PriorityKey, CallingRunKey, rerunMeta, typedKey} {
 		if !meta.Has(key) {
 			continue
 		}
@@ -52,8 +52,8 @@ func (j Job) WasCalledByRun() bool { return j.Meta.Has(CallingRunKey) }
 // Rerun returns the start of a new job with the input, carried values and priority of the finished job at an id.
 func (j Job) Rerun(id string) (store.Event, error) {
 	start, err := store.NewEvent(StartKind, nil)
-	start.Data = *j.Input
-	original := &store.Event{Meta: j.Meta}
+	original := &store.Event{Data: *j.Input, Meta: j.Meta}
+	PayloadOf(original).PutInto(&start)
 	SetValues(&start, ValuesOf(original))
 	SetPriority(&start, PriorityOf(original))
 	err = cmp.Or(err, start.Meta.Set(rerunMeta, j.Fingerprint(id)))

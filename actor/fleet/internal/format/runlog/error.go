@@ -21,7 +21,7 @@ type Error struct {
 	// Typed are those of them that can be made again, the outermost first.
 	Typed []Typed `json:"typed,omitempty"`
 
-	original error // until the process forgets it
+	original error `json:"-"` // until the process forgets it
 }
 
 const (

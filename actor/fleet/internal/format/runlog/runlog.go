@@ -209,8 +209,8 @@ type Entry struct {
 	Key string `json:"key,omitempty"`
 	// Digest stands for a child's name and input.
 	Digest string `json:"digest,omitempty"`
-	// Fitted tells that a value from outside the run had the fields of the type that first read it. Otherwise Declared has
-	// the paths of that type's fields. Release 0.4 dropped those, and set Fitted unless the value looked renamed.
+	// Fitted tells that a value from outside the run is typed, or had the fields of the type that first read it. Otherwise
+	// Declared has the paths of that type's fields. Release 0.4 dropped those, and set Fitted unless the value looked renamed.
 	Fitted   bool     `json:"fitted,omitempty"`
 	Declared []string `json:"declared,omitempty"`
 	// Final tells that an Undo also follows success.

@@ -100,5 +100,9 @@ func Stranded(s *fleet.Status) string {
 	if s.Stranded.Runs.N == 0 {
 		return ""
 	}
-	return words.Number(s.Stranded.Runs, "run") + " waiting for other code"
+	noun := "run"
+	if s.Jobs != nil {
+		noun = "job"
+	}
+	return words.Number(s.Stranded.Runs, noun) + " waiting for other code"
 }

@@ -24,12 +24,14 @@ var (
 
 type (
 	permanent   struct{ error }
+	badValue    struct{ error }
 	unreachable struct{ error }
 	mismatch    struct{ error }
 	again       struct{ after time.Duration }
 )
 
 func (p permanent) Unwrap() error     { return p.error }
+func (b badValue) Unwrap() error      { return b.error }
 func (u unreachable) Unwrap() error   { return u.error }
 func (mismatch) Is(target error) bool { return target == record.ErrUnhandled }
 func (again) Is(target error) bool    { _, ok := target.(again); return ok }
@@ -42,6 +44,13 @@ func Permanent(err error) error {
 	}
 	return permanent{err}
 }
+
+// BadValue is [Permanent] for an input that cannot be decoded, or a result that cannot be encoded. Unlike an error that
+// the application returns, it says nothing about the work, and another program can mend it.
+func BadValue(err error) error { return permanent{badValue{err}} }
+
+// IsBadValue reports whether an error is marked by [BadValue].
+func IsBadValue(err error) bool { return is[badValue](err) }
 
 // Unreachable marks a failure of the database: the event waits, and no attempt is counted. Nil stays nil.
 func Unreachable(err error) error {

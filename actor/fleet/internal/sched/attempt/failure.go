@@ -30,6 +30,9 @@ type Policy struct {
 	Backoff, Timeout time.Duration
 	Halt             bool
 	SharedCommit     bool // applies only to steps
+	// HasDefaultAttempts is true if the program has not chosen MaxAttempts. Running out of them then says nothing but
+	// that an outage was long, so it must not make a workflow compensate.
+	HasDefaultAttempts bool
 	// Schedule, if not nil, replaces the doubling of Backoff.
 	Schedule Schedule
 }

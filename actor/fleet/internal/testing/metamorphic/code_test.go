@@ -27,7 +27,11 @@ type task struct {
 	Actions []action
 	// Mendable tells that an operator can repair a permanent failure of this code.
 	Mendable bool
+	// IsChild tells that a parent gets such a failure instead.
+	IsChild bool
 }
+
+func (t task) at(name string) point { return point{name, t.Mendable, t.IsChild} }
 
 // ledger is the state of a record: what it has handled.
 type ledger struct{ Handled []string }
@@ -41,13 +45,13 @@ func (p *process) perform(ctx context.Context, t task) (string, error) {
 		return "", err
 	}
 	p.witness(ctx, t.Name)
-	return t.Name, p.pass(ctx, point{t.Name + " returns", t.Mendable})
+	return t.Name, p.pass(ctx, t.at(t.Name+" returns"))
 }
 
 // act does some actions. suffix tells the pages of a loop apart.
 func (p *process) act(ctx context.Context, t task, actions []action, suffix string) error {
 	for _, a := range actions {
-		if err := p.pass(ctx, point{"before " + a.Name + suffix, t.Mendable}); err != nil {
+		if err := p.pass(ctx, t.at("before "+a.Name+suffix)); err != nil {
 			return err
 		}
 		if err := p.do(ctx, t, a, a.Name+suffix); err != nil {
@@ -82,7 +86,7 @@ func (p *process) do(ctx context.Context, t task, a action, name string) error {
 			if err := p.act(ctx, t, a.Inner, ""); err != nil {
 				return "", err
 			}
-			return name, p.pass(ctx, point{name + " returns", t.Mendable})
+			return name, p.pass(ctx, t.at(name+" returns"))
 		})
 		return err
 	}
@@ -102,7 +106,7 @@ func (p *process) turnPages(ctx context.Context, t task, a action) error {
 		if err := p.act(ctx, t, a.Inner, suffix); err != nil {
 			return err
 		}
-		if err := p.pass(ctx, point{a.Name + " at the end" + suffix, t.Mendable}); err != nil {
+		if err := p.pass(ctx, t.at(a.Name+" at the end"+suffix)); err != nil {
 			return err
 		}
 		if err := fleet.Progress(ctx, a.Name, page); err != nil {
@@ -148,7 +152,7 @@ func (p *process) defineRecord() {
 		if len(s.State.Handled) == expected {
 			s.Finish("complete")
 		}
-		return p.pass(ctx, point{name + " is handled", true})
+		return p.pass(ctx, point{Name: name + " is handled", Mendable: true})
 	}
 	records := fleet.Define[ledger](p.fleet, "record")
 	for _, h := range p.handlers {
@@ -164,7 +168,7 @@ func (p *process) defineRecord() {
 				s.After(h.name, moment)
 			}
 			if h.child != nil {
-				s.Spawn("job", task{Name: "child of " + h.name, Actions: h.child, Mendable: true})
+				s.Spawn("job", task{Name: "child of " + h.name, Actions: h.child, IsChild: true})
 			}
 			reply, err := p.perform(ctx, task{Name: h.name, Actions: h.actions, Mendable: true})
 			if err != nil {

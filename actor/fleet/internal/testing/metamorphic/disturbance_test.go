@@ -18,6 +18,8 @@ type point struct {
 	Name string
 	// Mendable tells that an operator can repair a permanent failure here.
 	Mendable bool
+	// InChild tells that this is the code of a spawned job.
+	InChild bool
 }
 
 // allows returns a mishap, or a milder one if nobody could mend it here.

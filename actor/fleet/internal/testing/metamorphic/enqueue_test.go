@@ -57,7 +57,7 @@ func (p *process) enqueueTwice(ctx context.Context, o operation) error {
 	if err != nil {
 		return err
 	}
-	if err := p.pass(ctx, point{o.name + " has enqueued", p.reopens()}); err != nil {
+	if err := p.pass(ctx, point{Name: o.name + " has enqueued", Mendable: p.reopens()}); err != nil {
 		return err
 	}
 	second, err := enqueueOnce(ctx, p.fleet, o)

@@ -121,7 +121,7 @@ func linesOf(r result, err error) []string {
 // so each may have one mishap. A cancellation or a deployment is left alone.
 func calmDisturbances(seed uint64, places []visit) []disturbance {
 	r := rand.New(rand.NewPCG(seed, 2))
-	place := func(clients []string, choices ...mishap) map[string]mishap {
+	place := func(places []visit, clients []string, choices ...mishap) map[string]mishap {
 		placed := make(map[string]mishap)
 		for _, client := range clients {
 			own := slices.DeleteFunc(slices.Clone(places), func(v visit) bool { return v.Client != client })
@@ -133,11 +133,16 @@ func calmDisturbances(seed uint64, places []visit) []disturbance {
 		return placed
 	}
 	each, run := []string{runClient, jobClient, recordClient}, []string{runClient}
+	inChildren := slices.DeleteFunc(slices.Clone(places), func(v visit) bool { return !v.InChild })
+	elsewhere := slices.DeleteFunc(slices.Clone(places), func(v visit) bool { return v.InChild })
 	all := []disturbance{
-		{name: "a failed attempt", atPoints: place(each, fails, panics, defers)},
-		{name: "a failure for good", atPoints: place(each, failsHard, givesUp)},
-		{name: "a cancellation", atPoints: place(run, cancel), cancels: true},
-		{name: "an upgrade", atPoints: place(run, deployment), outdated: true},
+		{name: "a failed attempt", atPoints: place(places, each, fails, panics, defers)},
+		{name: "a failure for good", atPoints: place(elsewhere, each, failsHard, givesUp)},
+		{name: "a cancellation", atPoints: place(places, run, cancel), cancels: true},
+		{name: "an upgrade", atPoints: place(places, run, deployment), outdated: true},
+	}
+	if len(inChildren) > 0 {
+		all = append(all, disturbance{name: "a child that gives up", atPoints: place(inChildren, each, givesUp)})
 	}
 	for i := range all {
 		all[i].calm = true

@@ -177,7 +177,8 @@ func (f *function) begin(o operation) *flow.Future[string] {
 		slow := []action{{Verb: linger, Name: o.name + " first"}, {Verb: linger, Name: o.name + " second"}}
 		actions = slices.Concat(slow, actions)
 	}
-	child := task{Name: o.name, Actions: actions, Mendable: true}
+	// A permanent error does not park a job that a run has spawned or called. It fails, and so does the run.
+	child := task{Name: o.name, Actions: actions, IsChild: o.kind == spawn || o.kind == spawnAs}
 	var opts []fleet.Option
 	if f.halts {
 		opts = append(opts, fleet.WithHalt(), fleet.WithMaxAttempts(1))
@@ -192,8 +193,6 @@ func (f *function) begin(o operation) *flow.Future[string] {
 	case spawnAs:
 		return flow.SpawnAs(f.r, o.name, f.jobs, f.tenant+"/"+o.name, child)
 	}
-	// A job that a run has called is not parked. It fails, and so does the run.
-	child.Mendable = false
 	return flow.Call(f.r, o.name, f.jobs, f.tenant+"/"+o.name, child)
 }
 

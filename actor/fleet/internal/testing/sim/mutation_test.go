@@ -91,7 +91,8 @@ var lifecycleFaults = []fault{
 // featureFaults are in what handlers, jobs and runs can do. Package model has to find them too.
 var featureFaults = []fault{
 	{"a run gets no reply", "executor/handlers/commit.go", "replies.Forward(&ex.batch.commit, ex.batch.events)", "_ = replies.Forward"},
-	{"a job that a run has called is parked", "executor/handlers/given_up_jobs.go", "called && ex.def.OnFailure == nil", "called && false"},
+	{"a job that a run has called is parked", "executor/handlers/given_up_jobs.go", "case isCalled:", "case isCalled && false:"},
+	{"a child's permanent error does not reach its parent", "executor/handlers/given_up_jobs.go", "&& record.StartsChild(e)", "&& false"},
 	{"a parent cancels others at its child's id", "rules/lifecycle/cancel.go", "case !record.Cancels(&c.Request.Event, c.Parent.Value):", "case false:"},
 	{"a replay writes and publishes again", "../flow/effect.go", "o.State == runlog.Done || ", ""},
 	{"what a run shows is not stored", "../flow/show.go", "return m.turn.Journal.Show(value)", "_ = value; return nil"},
@@ -125,6 +126,13 @@ var metamorphicFaults = []fault{
 	{"metamorphic: a step that has got no worker is done", "../flow/execute.go", "m.log.set(o.Entry, runlog.Waiting)\n\t\t}\n\t\treturn nil", "m.log.succeed(o.Entry, nil)\n\t\t}\n\t\treturn nil"},
 }
 
+// defaultFaults lose or repeat a payment after an outage or a deployment. The tests of package flow have to find them.
+var defaultFaults = []fault{
+	{"default: a renamed input is read as zero", "format/record/payload.go", "if !p.IsTyped {", "if true {"},
+	{"default: foreign JSON is taken for a renamed input", "format/record/payload.go", "if !p.IsTyped {", "if false {"},
+	{"default: a renamed state begins again", "../state.go", "err != nil || stored == memo", "true"},
+}
+
 // Without -mutate this only checks that the faults still fit the code.
 func TestFaultsAreFound(t *testing.T) {
 	plant(t, faults, "-run", "TestSeeds|TestRareCases", "-failfast", ".", "-seeds", "5000", "-failures", "1")
@@ -133,6 +141,7 @@ func TestFaultsAreFound(t *testing.T) {
 	plant(t, featureFaults, "-failfast", "../model", "-failures", "1", "-shrink=false")
 	plant(t, crowdFaults, "-failfast", "../model", "-failures", "1", "-shrink=false")
 	plant(t, metamorphicFaults, "-run", "TestSeeds/sqlite", "../metamorphic", "-seeds", "200", "-failures", "1")
+	plant(t, defaultFaults, "-run", "^Test(Outage|Renamed|JSONOf)", "-failfast", "../../../flow")
 }
 
 // plant expects go test with args to name a failing seed or case for each fault.
@@ -158,7 +167,7 @@ func plant(t *testing.T, faults []fault, args ...string) {
 			cmd := exec.Command("go", append([]string{"test", "-vet=off", "-overlay", overlay}, args...)...)
 			cmd.Env = append(os.Environ(), "TMPDIR="+dir, "QUORATE_LONG=1") // A plain run lacks the double of rqlite.
 			out, _ := cmd.CombinedOutput()
-			found := regexp.MustCompile(`(seed \d+|case ".*?"): [^;\n]*`).Find(out)
+			found := regexp.MustCompile(`(seed \d+|case ".*?"): [^;\n]*|FAIL: Test(Outage|Renamed|JSONOf)\w+`).Find(out)
 			if t.Logf("%s", found); found == nil {
 				t.Errorf("not found:\n%s", out)
 			}

@@ -73,6 +73,9 @@ func (a *applier) reportUnknownWithRow(w *Write, row versionRow, reason error) {
 	if !row.hasInvalidVersion {
 		unknown = UnknownError{Found: row.version, Seen: true}
 	}
+	if row.isPossiblyDeleted {
+		reason = errPossiblyDeleted // The failed check of a tombstone would look like a fault in the commit.
+	}
 	if err := row.check(w.encoded.ID); err != nil {
 		reason = errors.Join(reason, err)
 	}

@@ -12,7 +12,10 @@ import (
 
 // This file reads the tokens that deletions leave: see tombstone.go in package plan.
 
-var errTooOldToResend = errors.New("the creation is too old to be resent, because the execution may have been deleted since")
+var (
+	errPossiblyDeleted = errors.New("the execution may have been created and deleted since")
+	errTooOldToResend  = errors.New("the creation is too old to be resent, because the execution may have been deleted since")
+)
 
 // isTooOldToResend reports whether w may bring back an execution whose tombstone has expired.
 func (s *Store) isTooOldToResend(w *Write) bool {

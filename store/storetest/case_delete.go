@@ -165,8 +165,11 @@ var deleteCases = []storeCase{
 			e.tap.play(then(answerLost, func() { meanwhile(id) }))
 			_, err := e.Commit(e.ctx, &store.Commit{Execution: x, Emits: []store.Emit{emit(id)}})
 			unknown := e.wantUnknown(err, id, 0)
-			_, err = e.st.Settle(e.ctx, unknown)
-			e.wantUnknown(err, id, 0)
+			_, settleErr := e.st.Settle(e.ctx, unknown)
+			e.wantUnknown(settleErr, id, 0)
+			if _, isRefused := errors.AsType[*engine.StatementError](errors.Join(err, settleErr)); isRefused {
+				e.Errorf("%s: the errors blame a statement: %v; %v", id, err, settleErr)
+			}
 			if resolution, err := e.st.Resolve(e.ctx, unknown.Ref); resolution != store.ResolutionUnclear || err != nil {
 				e.Errorf("%s: resolved as %v, %v", id, resolution, err)
 			}

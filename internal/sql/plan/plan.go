@@ -14,8 +14,9 @@ const (
 	create statement = iota // The compare-and-swap statements, which write the executions.
 	update
 	relist
-	createTaking // This and the next two exist only on PostgreSQL.
+	createTaking // This and the next three exist only on PostgreSQL.
 	relistAhead
+	relistOnce
 	relistTaking
 
 	take // The side effects of commits.

@@ -55,23 +55,29 @@ const (
 		` SELECT w.id,w.definition,w.stored,w.token,w.created,w.moved,w.list,w.stored,w.summary,w.data,pg_current_xact_id() FROM w`
 	relistExecutions = `WITH w(id,at,token,summary,data,definition,list,moved,stored) AS (VALUES {(?,?,?,?,?,?,?,?,?)})` +
 		` UPDATE executions SET ` + relistColumns + ` FROM w WHERE ` + isBaseOfText
+	relistOneExecution = `UPDATE executions SET version=?9,quorate_before=commit_token,commit_token=?3,quorate_listed=?9,` +
+		`quorate_summary=?4,data=?5,definition_id=?6,quorate_list=?7,quorate_moved=?8,quorate_tx=pg_current_xact_id()` +
+		` WHERE id=?1 AND (?2=version||':'||commit_token OR ?2=version::text)`
+
+	isNewEvent = `(SELECT 1 FROM processed_events p WHERE p.execution_id=w.id AND p.event_id=w.new_event LIMIT 1) IS NULL`
 )
 
 var postgresConditional = form{
 	create: NewText("create", createExecutions+` ON CONFLICT(id) DO NOTHING RETURNING id`).
 		withSingleRow(`INSERT INTO executions(id,definition_id,version,commit_token,quorate_created,quorate_moved,quorate_list,quorate_listed,quorate_summary,data,quorate_tx)` +
 			` VALUES(?1,?2,?9,?3,?4,?5,?6,?9,?7,?8,pg_current_xact_id()) ON CONFLICT(id) DO NOTHING`),
-	relist: NewText("relist", relistExecutions+` RETURNING executions.id`).
-		withSingleRow(`UPDATE executions SET version=?9,quorate_before=commit_token,commit_token=?3,quorate_listed=?9,` +
-			`quorate_summary=?4,data=?5,definition_id=?6,quorate_list=?7,quorate_moved=?8,quorate_tx=pg_current_xact_id()` +
-			` WHERE id=?1 AND (?2=version||':'||commit_token OR ?2=version::text)`),
+	relist: NewText("relist", relistExecutions+` RETURNING executions.id`).withSingleRow(relistOneExecution),
+	// relistTaking could do this too, but the server plans it anew for each single row, which triples the cost.
+	relistOnce: NewText("relist", `WITH w(id,at,token,summary,data,definition,list,moved,stored,new_event) AS (VALUES {(?,?,?,?,?,?,?,?,?,?)})`+
+		` UPDATE executions SET `+relistColumns+` FROM w WHERE `+isBaseOfText+` AND `+isNewEvent+` RETURNING executions.id`).
+		withSingleRow(relistOneExecution + ` AND (SELECT 1 FROM processed_events p WHERE p.execution_id=?1 AND p.event_id=?10 LIMIT 1) IS NULL`),
 	createTaking: NewText("create", `WITH w(id,definition,token,created,moved,list,summary,data,stored,takes,fingerprints) AS (VALUES {(?,?,?,?,?,?,?,?,?,?,?)})`+
 		` INSERT INTO executions(id,definition_id,version,commit_token,quorate_created,quorate_moved,quorate_list,quorate_listed,quorate_summary,data,quorate_tx)`+
 		` SELECT w.id,w.definition,w.stored,w.token,w.created,w.moved,w.list,w.stored,w.summary,w.data,pg_current_xact_id() FROM w WHERE `+eventsExist+` ON CONFLICT(id) DO NOTHING RETURNING id`),
 	relistAhead: NewText(aheadName, relistAheadPostgres+` RETURNING executions.id`),
 	relistTaking: NewText("relist", `WITH w(id,at,token,summary,data,definition,list,moved,stored,fires,takes,fingerprints,new_event) AS (VALUES {(?,?,?,?,?,?,?,?,?,?,?,?,?)})`+
 		` UPDATE executions SET `+relistColumns+` FROM w WHERE `+isBaseOfText+` AND `+eventsExist+
-		` AND (w.new_event='' OR (SELECT 1 FROM processed_events p WHERE p.execution_id=w.id AND p.event_id=w.new_event LIMIT 1) IS NULL)`+
+		` AND (w.new_event='' OR `+isNewEvent+`)`+
 		` AND (w.fires='[]' OR NOT EXISTS(SELECT 1 FROM json_array_elements(w.fires::json) f(timer) WHERE NOT EXISTS(SELECT 1 FROM timers t`+
 		` WHERE t.execution_id=w.id AND t.path=f.timer->>0 AND t.fire_at=(f.timer->>1)::float8))) RETURNING executions.id`),
 
@@ -155,6 +161,8 @@ func (p *Plan) emitPostgres() {
 			p.addSwap(create, w, id, definition, token, created, moved, list, summary, data, stored)
 		case w.IsAhead():
 			p.addSwap(relistAhead, w, id, version, token, summary, data, definition, list, moved, stored, engine.Int(w.Ahead.Known), engine.Int(w.Ahead.Due))
+		case w.Consumes() && len(w.Fires)+len(w.Takes) == 0:
+			p.addSwap(relistOnce, w, id, version, token, summary, data, definition, list, moved, stored, w.newEvent())
 		case w.Consumes() && !p.IsPostgresOptimistic():
 			p.addSwap(relistTaking, w, id, version, token, summary, data, definition, list, moved, stored, w.firesJSON(), seqArray(w.Takes), fingerprintArray(w.Takes), w.newEvent())
 		default:
@@ -169,6 +177,7 @@ func (p *Plan) emitPostgres() {
 	p.emit(lockExecutions)
 	p.emitSwaps(relist, nil)
 	p.emitSwaps(relistAhead, nil)
+	p.emitSwaps(relistOnce, nil)
 	p.emitSwaps(relistTaking, nil)
 	p.emit(deleteTimer, appendTrace, trimAppended, sendToken, sendUnchecked, sendOnce, sendByKind, request, unstored, sendKeyed, markEvent, checkpoint, appendStream, trimStream, deferEvent, take, replyDropped, dropEvents,
 		fire, appendOutbox, processed, cancel, schedule, spawn, trace, trim, stop, send, reply, label, child, requireEvent, requireStreamEnd, journal, earlierJob, trimEarlier)
@@ -254,8 +263,13 @@ func (p *Plan) addLocks() {
 	// snapshot. To preserve the lock order, all existing executions of the batch are then locked at once. The same
 	// applies if two statements update them.
 	removesTimers := len(p.rowsOf(deleteTimer).Args) > 0
-	relistsAhead := len(p.aheadCommits) > 0 && len(p.rowsOf(relist).Args) > 0
-	if removesTimers || len(p.rowsOf(relistTaking).Args) > 0 || relistsAhead {
+	updateStatements := 0
+	for _, s := range [...]statement{relist, relistAhead, relistOnce} {
+		if len(p.rowsOf(s).Args) > 0 {
+			updateStatements++
+		}
+	}
+	if removesTimers || len(p.rowsOf(relistTaking).Args) > 0 || updateStatements > 1 {
 		var ids []string
 		for _, w := range p.writes {
 			updatesExecution := w.Kind == KindCommit && w.Base > 0

@@ -33,15 +33,6 @@ func clonePage(p store.Page) store.Page {
 	return p
 }
 
-// Count returns a future for the number of executions that match q (see [store.Store.Count]). It is queued
-// like [Store.List]. It is batched like a small list only if q.Limit is between 1 and 1,000.
-func (s *Store) Count(ctx context.Context, q store.ListQuery) *Future[store.Count] {
-	q.Status, q.Labels = slices.Clone(q.Status), slices.Clone(q.Labels)
-	return submitScan(ctx, s, fmt.Sprintf("count\x00%#v", q), s.ifSmall(smallQuery{ListQuery: q, isCount: true}),
-		func(c store.Count) store.Count { return c },
-		func(ctx context.Context) (store.Count, error) { return s.st.Count(ctx, q) })
-}
-
 // smallQuery is a list or a count that may share a request with others of its consistency level.
 type smallQuery struct {
 	store.ListQuery

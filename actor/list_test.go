@@ -1,7 +1,6 @@
 package actor
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"reflect"
@@ -97,7 +96,6 @@ func TestBatchedListsAndCountsKeepTheirResultsAndLevels(t *testing.T) {
 		var counts []*Future[store.Count]
 		for _, q := range queries {
 			pages = append(pages, s.List(t.Context(), q))
-			q.Limit = cmp.Or(q.Limit, 1000)
 			counts = append(counts, s.Count(t.Context(), q))
 		}
 		for i, q := range queries {

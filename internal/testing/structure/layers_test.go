@@ -104,7 +104,7 @@ func ownImports(t *testing.T, name, source string) (paths []string) {
 var withContextKeys = []string{
 	"internal/base/enginectx", "internal/base/heldup",
 	// The values of these are not instructions from a caller to an engine.
-	"internal/base/grace", "internal/base/local", "internal/base/realtime",
+	"internal/base/grace", "internal/base/local", "internal/base/realtime", "internal/sql/lease/label.go",
 	"store/workspace/transact.go", "client/conncheck.go", "client/rqlitetest",
 }
 

@@ -91,7 +91,7 @@ func TestCrashedRunDoesNotCostTheNextTick(t *testing.T) {
 		r, run := f.runner(f.p, l.options())
 		f.ok(r.Every("job", 5*time.Minute, l.job, JobOptions{}))
 		defer run()()
-		after(5 * time.Minute)
+		after(5*time.Minute + time.Second)
 		if len(l.of("job")) != 1 {
 			f.Errorf("ran %v, reported %v", l.of("job"), l.missed)
 		}

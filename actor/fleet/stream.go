@@ -72,16 +72,23 @@ type Entry[T any] struct {
 var ErrGap = stream.ErrGap
 
 // Follow yields the entries of an execution's stream in order, and works in any process. It starts after the given
-// cursor, or at the oldest stored entry if the cursor is "". It waits for new entries, even if the execution does
-// not exist yet, and stops when the execution has finished. If an id is reused, its executions share one stream. A
-// slow reader does not delay the writer or other readers.
+// cursor, or at the oldest stored entry if the cursor is "". It waits for new entries, and stops without an error when
+// the execution has succeeded. A slow reader does not delay the writer or other readers.
 //
-// Follow stops without an error even if the execution failed or was cancelled. Use [Watch] to detect that.
+// If several jobs have the same id, Follow yields the entries of one: the job of the cursor, or else the latest job
+// that is due. The runs of a workflow at one id share their stream, and so do executions with [WithReuse].
 //
-// An error ends Follow's iteration. The error is [ErrParked], [ErrGap], [store.ErrInvalid], [store.ErrClosed], the
-// context's error, or an error decoding an entry into T. A database outage is not an error: Follow waits for it to
-// end. Discarding an execution's first event after it has emitted entries causes ErrGap. Under package fleettest,
-// Follow gives up after a minute without an entry, unless ctx has a deadline.
+// An error ends Follow's iteration. It matches one of these, or is an error decoding an entry into T:
+//
+//   - [ErrFailed] if the execution failed, or if it is a workflow run that was cancelled or terminated.
+//   - [ErrDiscarded] if a job or another execution was cancelled or terminated.
+//   - [ErrGap] if the work was erased or deleted, or if its first event was discarded.
+//   - [store.ErrNotFound] if the id has had no execution and no event for 30 s. Until then, Follow waits for the work
+//     to be sent.
+//   - [ErrParked], [store.ErrInvalid], [store.ErrClosed] or the context's error.
+//
+// A database outage is not an error: Follow waits for it to end. Under package fleettest, Follow gives up after a
+// minute without an entry, unless ctx has a deadline.
 //
 // ErrParked means that the execution cannot continue until an operator acts: a parked event has halted it, its first
 // event is parked, or it is a workflow run waiting for a parked child. Once the operator has acted, you can call
@@ -92,52 +99,23 @@ var ErrGap = stream.ErrGap
 //
 // A reader in a different process than the writer polls every 20 ms, or every 250 ms if the stream is quiet.
 func Follow[T any](ctx context.Context, f *Fleet, id, after string) iter.Seq2[Entry[T], error] {
-	from := stream.Follower{Hub: &f.process.Streams, Store: f.store.Sync(), IsOver: f.control.IsOver, Standstill: f.control.Standstill, Impatient: hidden.Of(&f.options).Verify}
+	from := stream.Follower{Hub: &f.process.Streams, Store: f.store.Sync(), Work: f.control, Impatient: hidden.Of(&f.options).Verify}
 	return func(yield func(Entry[T], error) bool) {
 		stream.Follow(ctx, from, id, after, func(e stream.Entry[T], err error) bool {
 			if parked, isParked := errors.AsType[*stream.ParkedError](err); isParked {
 				err = fmt.Errorf("follow %q: %w: %s", id, ErrParked, parked.Why)
+			}
+			if failed, hasFailed := errors.AsType[*stream.FailedError](err); hasFailed {
+				err = fmt.Errorf("follow %q: %w", id, failureOf(failed.Execution))
 			}
 			return yield(Entry[T](e), err)
 		})
 	}
 }
 
-// Watch is like [Follow], but yields a final error if the execution did not succeed. The error matches
-// [ErrFailed] if the execution failed, or if it is a workflow run that was cancelled or terminated. It
-// matches [ErrDiscarded] if a job or another execution was cancelled or terminated.
-func Watch[T any](ctx context.Context, f *Fleet, id, after string) iter.Seq2[Entry[T], error] {
-	return func(yield func(Entry[T], error) bool) {
-		for cursor := after; ; {
-			for e, err := range Follow[T](ctx, f, id, cursor) {
-				if !yield(e, err) || err != nil {
-					return
-				}
-				cursor = e.Cursor
-			}
-			x, err := f.store.Load(ctx, id).Await(ctx)
-			switch {
-			case errors.Is(err, store.ErrNotFound):
-				err = ErrGap
-			case errors.Is(err, store.ErrInvalidData):
-			case err != nil, !x.Status.Finished(): // Follow waits through an outage, and through the next run
-				continue
-			default:
-				err = failureOf(x)
-			}
-			if err != nil {
-				yield(Entry[T]{}, fmt.Errorf("watch %q: %w", id, err))
-			}
-			return
-		}
-	}
-}
-
-// failureOf returns the error of an execution that has finished, or nil.
+// failureOf returns the error of an execution that has finished without success.
 func failureOf(x *store.Execution) error {
 	switch {
-	case x.Status == store.StatusDone:
-		return nil
 	case x.Status == store.StatusFailed:
 		return fmt.Errorf("%w: %s", ErrFailed, x.Error)
 	case record.IsRun(x):

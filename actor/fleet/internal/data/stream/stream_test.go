@@ -103,7 +103,7 @@ func TestStepsSideBySideShareOneOrder(t *testing.T) {
 func TestStreamGoesOnThroughTheRunsOfAnID(t *testing.T) {
 	inMemory(t, func(t *testing.T, eng engine.Engine) {
 		f := open(t, eng)
-		say := speaker(f)
+		say := reusedSpeaker(f)
 		stop := run(t, f)
 		send(t, say, "x", []string{"a"})
 		first := follow(t, f, "x", "").all(t)
@@ -131,7 +131,7 @@ func TestFollowerEndsBesideAParkedStray(t *testing.T) {
 		harness.Must(t, f.Terminate(t.Context(), "a")) // before its first step
 		send(t, m, "a", none{})
 		run(t, f)
-		wantData(t, follow(t, f, "a", "").all(t))
+		follow(t, f, "a", "").wantEnd(t, fleet.ErrDiscarded)
 	})
 }
 
@@ -139,7 +139,7 @@ func TestFollowerBehindTheBoundIsToldSo(t *testing.T) {
 	t.Parallel()
 	everywhere(t, func(t *testing.T, eng engine.Engine) {
 		f := open(t, eng)
-		say := speaker(f)
+		say := reusedSpeaker(f)
 		run(t, f)
 		send(t, say, "x", []string{"old", "large"})
 		old := follow(t, f, "x", "").all(t)
@@ -255,12 +255,12 @@ func TestStreamWithoutAnExecutionGoesWithItsEvent(t *testing.T) {
 		both := parked(2)
 		surely(t, func() error { return f.Discard(ctx, both[0].Seq) })
 		// A follower ends when it finds the job parked, so each look takes a new one.
-		entries := follow(t, f, "x", "").await(t, 3)
-		if wantData(t, entries, "first", "first", "second"); rows(t, f, "x") != 3 {
+		entries := follow(t, f, "x", "").await(t, 1)
+		if wantData(t, entries, "second"); rows(t, f, "x") != 3 {
 			t.Fatal("the stream has gone while the event waits that wrote to it last")
 		}
 		surely(t, func() error { return f.Discard(ctx, both[1].Seq) })
-		if err := follow(t, f, "x", entries[2].Cursor).end(t); !errors.Is(err, fleet.ErrGap) || rows(t, f, "x") > 0 {
+		if err := follow(t, f, "x", entries[0].Cursor).end(t); !errors.Is(err, fleet.ErrGap) || rows(t, f, "x") > 0 {
 			t.Errorf("after the discard: %v", err)
 		}
 
@@ -291,7 +291,7 @@ func TestCancelledCodeEmitsNoMore(t *testing.T) {
 		r := follow(t, f, "x", "")
 		r.await(t, 1)
 		f.Cancel(t.Context(), "job", "x")
-		wantData(t, r.all(t), "a")
+		r.wantEnd(t, fleet.ErrDiscarded, "a")
 		if err := <-late; !errors.Is(err, fleet.ErrStopped) || !errors.Is(err, engine.ErrNotApplied) {
 			t.Errorf("after the cancellation: %v", err)
 		}
@@ -303,7 +303,9 @@ func TestCancelledCodeEmitsNoMore(t *testing.T) {
 
 func TestBadInputIsRefused(t *testing.T) {
 	fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {
-		fleet.On(fleet.Define[none](f.Fleet, "d"), "go", func(ctx context.Context, _ *fleet.Step[none], _ none) error {
+		d := fleet.Define[none](f.Fleet, "d")
+		fleet.On(d, "stay", func(context.Context, *fleet.Step[none], none) error { return nil })
+		fleet.On(d, "go", func(ctx context.Context, _ *fleet.Step[none], _ none) error {
 			if err := fleet.Emit(ctx, strings.Repeat("x", 64<<10)); !errors.Is(err, store.ErrTooLarge) {
 				t.Errorf("a large value: %v", err)
 			}
@@ -328,7 +330,8 @@ func TestBadInputIsRefused(t *testing.T) {
 			t.Errorf("a number for a string: %v", err)
 		}
 		wantData(t, r.entries, "a\x00x'00'")
-		if err := follow(t, f.Fleet, "never", "").end(t); err == nil || !strings.Contains(err.Error(), "fleettest") {
+		f.Send("d", "endless", "stay", nil)
+		if err := follow(t, f.Fleet, "endless", "").end(t); err == nil || !strings.Contains(err.Error(), "fleettest") {
 			t.Errorf("a stream that never ends: %v", err)
 		}
 	})

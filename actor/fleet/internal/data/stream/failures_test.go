@@ -43,7 +43,7 @@ func TestFollowerLearnsWhatACallerLearns(t *testing.T) {
 		})
 		sleeps := flow.Define(f, "sleeps", func(r *flow.Run, _ none) (none, error) { return none{}, flow.Sleep(r, "nap", time.Hour) })
 		halts := flow.Define(f, "halts", func(r *flow.Run, _ none) (none, error) { return stumblingStep(r, fleet.WithHalt()) })
-		parent := flow.Define(f, "parent", func(r *flow.Run, _ none) (none, error) { return flow.Spawn(r, "child", parks, none{}).Await() })
+		parent := flow.Define(f, "parent", func(r *flow.Run, _ none) (none, error) { return flow.Spawn(r, "child", halts, none{}).Await() })
 		cancel := func(ctx context.Context, id string) error {
 			_, err := f.Cancel(ctx, "waits", id).Await(ctx)
 			return err

@@ -126,6 +126,7 @@ func TestMetrics(t *testing.T) {
 		if err := f.Resume(t.Context(), "o-1"); err != nil {
 			t.Fatal(err)
 		}
+		time.Sleep(time.Minute)
 		f.Waiting("o-1") // its failure has been seen
 		got := w.metrics(t)
 		for name, want := range map[string]float64{

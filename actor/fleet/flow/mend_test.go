@@ -27,7 +27,7 @@ func TestEachActionMendsAParkedRun(t *testing.T) {
 				panic("a bug")
 			}
 			return text, err
-		})
+		}, fleet.WithStraysDropped())
 		for _, where := range []string{"start", "message"} {
 			for action, mend := range map[string]func(id string){
 				"resume":     func(id string) { must(t, f.Resume(t.Context(), id)) },

@@ -120,6 +120,9 @@ func TestNoReadIsStaleIfTheNodeRestartsAfterTheBarrier(t *testing.T) {
 			inBubble(t, func(t *testing.T, c *rqlitetest.Cluster, e *client.Engine) {
 				_, err := e.Exec(t.Context(), insert("a"))
 				check(t, err)
+				synctest.Wait()
+				c.Leader().ResetConns() // so that the barrier's connection is the only one that a restart would end
+				synctest.Wait()
 				isWeak := func(r *rqlitetest.Request) bool { return strings.Contains(r.Query, "level=weak") }
 				c.Inject(rqlitetest.Match{If: isBarrier, Times: 1}, barrier)
 				c.Inject(rqlitetest.Match{If: isWeak}, rqlitetest.Respond(200, "application/json", `{"results":[{"columns":["id"],"types":["text"]}]}`))

@@ -65,6 +65,9 @@ func (s *Store) Inbox(ctx context.Context, q InboxQuery) ([]InboxEntry, error) {
 	if sql == "" {
 		return nil, nil
 	}
+	if q.Seqs != nil {
+		ctx = s.briefIfFew(ctx, len(q.Seqs))
+	}
 	res, err := s.scan(ctx, inboxEvents, "inbox", q.Limit, sql, args)
 	if err != nil {
 		return nil, err

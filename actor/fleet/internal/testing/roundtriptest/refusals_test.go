@@ -16,7 +16,7 @@ import (
 func TestAFleetKeepsItsLeasesWhileThousandsOfJobsAreRefused(t *testing.T) {
 	testkit.Slow(t)
 	faketime.Test(t, func(t *testing.T) {
-		const refused, trip = 2000, 90 * time.Millisecond
+		const refused, trip = 2000, 120 * time.Millisecond
 		c := rqlitetest.Start(t, rqlitetest.InMemoryNetwork(), rqlitetest.LogLimit(0), rqlitetest.Latency(trip, trip))
 		eng := harness.OpenEngine(t, client.Cluster(c.URLs(), client.WithDialContext(c.DialContext)))
 		must(t, eng.Define(t.Context(), harness.CreditTables))

@@ -17,7 +17,7 @@ func TestAFleetKeepsItsLeasesWhileThousandsOfJobsAreRefused(t *testing.T) {
 	testkit.Slow(t)
 	faketime.Test(t, func(t *testing.T) {
 		const refused, trip = 2000, 120 * time.Millisecond
-		c := rqlitetest.Start(t, rqlitetest.InMemoryNetwork(), rqlitetest.LogLimit(0), rqlitetest.Latency(trip, trip))
+		c := rqlitetest.Start(t, rqlitetest.InMemoryNetwork(), rqlitetest.LogLimit(0), rqlitetest.ForeignKeys(), rqlitetest.Latency(trip, trip))
 		eng := harness.OpenEngine(t, client.Cluster(c.URLs(), client.WithDialContext(c.DialContext)))
 		must(t, eng.Define(t.Context(), harness.CreditTables))
 		var log harness.Logbook

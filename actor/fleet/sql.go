@@ -21,8 +21,8 @@ import (
 func (s step) Exec(sql string, args ...any) { s.to.Exec(sql, args...) }
 
 // WithOwnTransaction gives each job, handler or workflow step a separate database transaction if its commit includes
-// SQL statements. By default, the commits of many executions are batched into one transaction. Batching is several
-// times faster, but all statements in a batch share one transaction id, one value of now() and one COMMIT.
+// SQL statements. That is the default on PostgreSQL, unless you use postgres.WithSharedTransactions. Otherwise the
+// commits of many executions are batched into one transaction, which is several times faster.
 //
 // WithOwnTransaction applies to statements from [Exec], [Step.Exec] and a workflow's Exec. Commits without SQL
 // statements are still batched. Pass the option to [Open], [New], [Define], [Job], [Periodic] or flow.Define.
@@ -31,26 +31,7 @@ func (s step) Exec(sql string, args ...any) { s.to.Exec(sql, args...) }
 // effect exactly once, after your function has returned. A workflow's Exec calls that belong to one commit share one
 // transaction.
 //
-// # On PostgreSQL
-//
-// The transactions of WithOwnTransaction run concurrently, on up to half of the pool's connections. The other
-// connections are reserved for leases, sends and commits without SQL. As in any concurrent transaction, a statement
-// that reads a row and writes a value based on it needs FOR UPDATE. After a deadlock or serialization failure, the
-// transaction is retried without running your function again.
-//
-// To keep blocked or slow transactions from exhausting the pool, each starts with a lock_timeout of about 200 ms and
-// a statement_timeout of about 600 ms. If either timeout may have expired, the transaction is rolled back and
-// retried without running your function again. That happens even if a trigger caught the timeout's error. A
-// transaction that was blocked is retried periodically until the lock is free.
-//
-// A transaction that exceeded the short statement_timeout is retried with your normal timeouts: those of the
-// connection string, the role or the database, up to [store.WithTimeLimit]. Such retries may use a quarter of the
-// pool. Each holds its connection and locks its execution's row until it ends. A lock_timeout from postgresql.conf
-// applies to the retry only behind a connection pooler.
-//
-// A transaction of WithOwnTransaction does not call pg_notify, because that would serialize the commits. Other
-// processes learn of its events within about 10 ms, as described for [Fleet.SendTx]. Afterwards the session is reset
-// as described for [store.Commit.Exec].
+// [store.Commit.Exec] describes these transactions on PostgreSQL.
 //
 // # On SQLite and rqlite
 //

@@ -93,7 +93,9 @@ func work(source engine.Source, failing string) (_ *fleet.Definition[ledger], st
 	go func() { ended <- f.Run(running) }()
 	return ledgers, func() {
 		cancel()
-		check(<-ended)
+		if err := <-ended; !errors.Is(err, context.Canceled) {
+			check(err)
+		}
 		check(f.Close(ctx))
 	}
 }

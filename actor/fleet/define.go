@@ -36,8 +36,8 @@ import (
 //     neither exported fields nor a marshal method, which includes most errors.
 //   - A non-nil interface with methods, such as error, is refused in a state, unless the UnmarshalJSON method
 //     of an enclosing type restores it. In an event or another payload, its concrete value is encoded.
-//   - A non-zero unexported field is refused in a state, and so is a field whose JSON name is shadowed by
-//     another field. In a payload these fields are omitted, which is logged once per definition.
+//   - A non-zero unexported field is always refused, and so is a field whose JSON name is shadowed by another
+//     field.
 //   - In a state, a value is refused if it does not survive a round trip through its own JSON or text methods. In a
 //     payload, such a value is accepted and encoded by its marshal method.
 //
@@ -258,9 +258,9 @@ func (f *Fleet) define(d *definition) *definition {
 // returns an error, they are discarded and the event is retried with backoff. Return [Permanent] to stop the
 // retries, or [Again] to snooze the event.
 //
-// If the event's data has fields that E does not declare, they are ignored. If E declares none of the data's fields,
-// for example after a rename, the handler receives the zero value. Each process logs a warning once per distinct set
-// of ignored fields, for up to 16 sets per handler.
+// If the event's data has fields that E does not declare, they are ignored. But if a Go struct has written the data
+// and a field seems renamed, the event waits for a program whose type fits, as a [Job] does. If E declares none of the
+// fields of any other JSON, the handler receives the zero value, and each process logs a warning.
 //
 // Data that cannot be decoded into E causes a Permanent error, so that bad input does not block the
 // execution. When you change an event's type incompatibly, give the event a new kind.

@@ -287,7 +287,6 @@ func (f *Fleet) prepare(ctx context.Context, definition, id, kind string, data a
 	if err = cmp.Or(process.ErrIfReserved(kind), err); err != nil {
 		return sending{}, err
 	}
-	f.process.CheckFields(definition, id, data)
 	s := sending{Send: send}
 	if len(opts) > 0 {
 		changed := s // options move it to the heap

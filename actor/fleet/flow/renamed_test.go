@@ -109,7 +109,7 @@ func wantStranded(t *testing.T, f *fleettest.Fleet, definition, reason string) {
 
 func TestRenamedInputWaits(t *testing.T) {
 	testkit.Slow(t)
-	for _, way := range append([]string{"message"}, waysToPay...) {
+	for _, way := range waysToPay {
 		t.Run(way, func(t *testing.T) {
 			fleets(t, func(t *testing.T, f *fleettest.Fleet) {
 				var p paid
@@ -128,6 +128,22 @@ func TestRenamedInputWaits(t *testing.T) {
 			})
 		})
 	}
+}
+
+func TestRenamedMessageParksItsRun(t *testing.T) {
+	fleets(t, func(t *testing.T, f *fleettest.Fleet) {
+		var p paid
+		definePayer[payout](t, f, "message", &p)(payout{"ann", 70})
+		f.Deploy()
+		definePayer[payoutRenamed](t, f, "message", &p)
+		f.Advance(2 * time.Minute)
+		p.want(t, "")
+
+		f.Deploy()
+		definePayer[payoutTagged](t, f, "message", &p)
+		retryTheParked(t, f)
+		p.want(t, `{"To":"ann","Amount":70}`)
+	})
 }
 
 func TestAddedAndRemovedFieldsRun(t *testing.T) {

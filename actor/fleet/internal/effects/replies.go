@@ -10,6 +10,8 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/data/replies"
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/actor/fleet/internal/format/runlog"
+	"github.com/quorate/quorate/actor/fleet/internal/rules/fault"
+	"github.com/quorate/quorate/internal/json/statejson"
 	"github.com/quorate/quorate/store"
 )
 
@@ -20,10 +22,18 @@ func (s *Step) Reply(value any) error {
 	}
 	r, err := replies.CallReplied.Encode(&s.Event, value)
 	if err == nil {
-		s.checkFields(value)
+		err = checkReply(value)
 	}
 	s.Commit.Replies = []store.Reply{r}
 	return err
+}
+
+// checkReply refuses a reply of which JSON has left out a field.
+func checkReply(value any) error {
+	if err := statejson.CheckSkipped(value); err != nil {
+		return fault.BadValue(fmt.Errorf("the reply: %w", err))
+	}
+	return nil
 }
 
 // AnswerCallers replies to the calls that wait for an execution which has finished.

@@ -18,7 +18,6 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/rules/fault"
 	"github.com/quorate/quorate/actor/fleet/internal/rules/lifecycle"
 	"github.com/quorate/quorate/internal/base/hidden"
-	"github.com/quorate/quorate/internal/json/statejson"
 	"github.com/quorate/quorate/internal/sql/appsql"
 	"github.com/quorate/quorate/internal/sql/inboxrow"
 	"github.com/quorate/quorate/store"
@@ -32,8 +31,6 @@ type Step struct {
 	HasSQL bool         // Exec was called
 	Err    error        // of a method that cannot return one
 	events int          // that were sent or published
-	// SkippedField names the first field that the code has set in vain, since JSON leaves it out. It is for the log.
-	SkippedField error
 	// chooser is [record.ChosenBy] for a step from [Step.Aside], which has no execution.
 	chooser string
 
@@ -66,13 +63,6 @@ func (s *Step) Check(err error) {
 	}
 	if s.Err == nil {
 		s.Err = err
-	}
-}
-
-// checkFields follows the encoding of a value.
-func (s *Step) checkFields(value any) {
-	if s.SkippedField == nil {
-		s.SkippedField = statejson.CheckSkipped(value)
 	}
 }
 

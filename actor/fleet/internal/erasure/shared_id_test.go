@@ -71,6 +71,7 @@ func TestStrangersAtAChosenIDAreSpared(t *testing.T) {
 			}
 			return o.Text, nil
 		})
+		harness.KeepParked(job)
 		parent := flow.Define(f, "parent", func(r *flow.Run, o order) (string, error) { return flow.SpawnAs(r, "job", job, o.At, o).Await() })
 		run(t, f)
 		for place := range 3 {

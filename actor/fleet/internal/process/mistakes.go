@@ -1,7 +1,5 @@
 package process
 
-import "github.com/quorate/quorate/internal/json/statejson"
-
 // A mistake of the program comes again with each job, so the log names it once for each definition. Work that is
 // lost has to be found again, so the log names its ids.
 
@@ -18,18 +16,6 @@ func (p *Process) WarnOfMistake(definition, id, text string, attrs ...any) {
 	if p.IsNewMistake(definition, text) {
 		p.Log.With("definition", definition, "execution", id).Warn(text, attrs...)
 	}
-}
-
-// WarnOfSkippedField logs an error of [statejson.CheckSkipped], unless that is nil.
-func (p *Process) WarnOfSkippedField(definition, id string, err error) {
-	if err != nil {
-		p.WarnOfMistake(definition, id, "fleet: a value is stored without one of its fields, so its receiver gets zero there", "error", err)
-	}
-}
-
-// CheckFields is WarnOfSkippedField for a value that has been encoded.
-func (p *Process) CheckFields(definition, id string, value any) {
-	p.WarnOfSkippedField(definition, id, statejson.CheckSkipped(value))
 }
 
 // mostNamed bounds a line of the log.

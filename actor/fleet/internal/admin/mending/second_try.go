@@ -87,7 +87,9 @@ func sendUnreadAgain(step *effects.Step, s *Subject) (n int) {
 			isInJournal[e.Event] = true
 			data, err := record.Pack(e.Value)
 			step.Check(err)
-			send(store.Event{ID: e.Event, Kind: e.Name, Data: data, CreatedTime: time.UnixMicro(e.Began).UTC()})
+			message := store.Event{ID: e.Event, Kind: e.Name, CreatedTime: time.UnixMicro(e.Began).UTC()}
+			record.Payload{Data: data, IsTyped: e.Fitted}.PutInto(&message)
+			send(message)
 			n++
 		}
 	}

@@ -138,8 +138,6 @@ func (c *Code) run(middleware []Middleware, do Func) error {
 	}
 	merged := s.Settle()
 	c.warnOfAmbiguousRepeats(merged)
-	t := c.Call.task
-	t.Process.WarnOfSkippedField(t.Scheduled.Definition, t.ID, s.SkippedField)
 	return nil
 }
 

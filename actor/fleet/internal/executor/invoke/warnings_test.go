@@ -59,39 +59,6 @@ func (w *watched) wants(lines int, text string, others ...string) {
 
 func succeedWith[T any](_ context.Context, in T) (T, error) { return in, nil }
 
-func TestWarnsOfUnexportedFieldsThatAreSet(t *testing.T) {
-	type payment struct {
-		To    string
-		At    time.Time
-		cents int
-	}
-	lossy := payment{To: "ann", cents: 4200}
-	watchWarnings(t, func(ctx context.Context, w *watched) {
-		pay := fleet.Job(w.Fleet, "pay", succeedWith[payment])
-		pay.Enqueue(ctx, payment{To: "ann", At: time.Now()})
-		w.wants(0, "cents")
-		pay.Send(ctx, "pay/1", lossy)
-		pay.Enqueue(ctx, lossy)
-		w.Send(ctx, "untyped", "untyped/1", "paid", map[string]any{"all": []payment{lossy}})
-		fleet.Job(w.Fleet, "result", func(context.Context, int) (payment, error) { return lossy, nil }).Send(ctx, "result/1", 0)
-		fleet.Job(w.Fleet, "emit", func(ctx context.Context, _ int) (int, error) { return 0, fleet.Emit(ctx, lossy) }).Send(ctx, "emit/1", 0)
-		for name, do := range map[string]func(*fleet.Step[struct{}]){
-			"send":   func(s *fleet.Step[struct{}]) { s.Send("pay", "pay/2", fleet.Start, lossy) },
-			"spawn":  func(s *fleet.Step[struct{}]) { fleet.SpawnAs(s, pay, "pay/3", lossy) },
-			"parent": func(s *fleet.Step[struct{}]) { s.Result(lossy) },
-		} {
-			fleet.On(fleet.Define[struct{}](w.Fleet, name), "go", func(_ context.Context, s *fleet.Step[struct{}], _ struct{}) error {
-				do(s)
-				return nil
-			})
-			w.Send(ctx, name, name+"/1", "go", nil)
-		}
-		w.work()
-		w.wants(7, "cents", "export it", "pay/1", "untyped/1", "result/1", "emit/1", "send/1", "spawn/1", "parent/1")
-		w.wants(0, "4200")
-	})
-}
-
 func TestWarnsOfStraysByTheirIDs(t *testing.T) {
 	for _, n := range []int{5, 150} {
 		watchWarnings(t, func(ctx context.Context, w *watched) {

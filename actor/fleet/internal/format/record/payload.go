@@ -90,7 +90,8 @@ func (p Payload) CheckNames(t reflect.Type) error {
 
 // KeepPayload makes a payload the state of an execution.
 func KeepPayload(x *store.Execution, p Payload) {
-	if x.Context = p.Data; p.IsTyped {
+	x.Context = p.Data
+	if p.IsTyped {
 		_ = x.History.Set(typedKey, true)
 	} else {
 		x.History.Delete(typedKey)

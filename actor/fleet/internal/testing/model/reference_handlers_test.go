@@ -143,7 +143,7 @@ func (w *world) complete(x *execution) {
 			e.place, e.due = backoff, due{w.epoch + r.backoffEpochs(), 0}
 		case r.onFailure != "":
 			e.exhausted = true
-		case r.shape == job && (e.byRun || r.unparked):
+		case r.shape == job && (e.byRun || r.unparked || x.startsChild(*e) && !r.halt && (do == fatal || do == reject)):
 			e.exhausted = true
 			w.succeed(x, *e)
 		default:

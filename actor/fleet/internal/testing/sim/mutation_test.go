@@ -128,6 +128,8 @@ var metamorphicFaults = []fault{
 
 // defaultFaults lose or repeat a payment after an outage or a deployment. The tests of package flow have to find them.
 var defaultFaults = []fault{
+	{"default: an outage fails a step", "../flow/execute.go", "p.Halt || p.HasDefaultAttempts", "p.Halt"},
+	{"default: an outage fails a called job", "executor/handlers/given_up_jobs.go", "!ex.def.Policy.HasDefaultAttempts", "true"},
 	{"default: a renamed input is read as zero", "format/record/payload.go", "if !p.IsTyped {", "if true {"},
 	{"default: foreign JSON is taken for a renamed input", "format/record/payload.go", "if !p.IsTyped {", "if false {"},
 	{"default: a renamed state begins again", "../state.go", "err != nil || stored == memo", "true"},

@@ -46,6 +46,10 @@ func TestPostgresRefusesSQLThatWouldMissAHookOfThePool(t *testing.T) {
 			}
 
 			must(s.Save(ctx, store.NewExecution("without SQL")))(j)
+			restart := &store.Commit{Execution: store.NewExecution("with the SQL of a fleet")}
+			restart.Exec("DELETE FROM trace WHERE execution_id=?", "run")
+			restart.Exec("DELETE FROM quorate_replies WHERE execution_id=?", "run")
+			must(s.Commit(ctx, restart))(j)
 			must(0, transact(func(ctx context.Context, tx *workspace.Tx) error {
 				return tx.Append(ctx, must(workspace.NewEntry("note", struct{}{}))(j))
 			}))(j)

@@ -191,7 +191,7 @@ func (e *Engine) forbid(stmts []engine.Statement) *failure {
 		if e.texts.get(stmts[i].SQL).bounds {
 			return unfit(i, errors.New("a statement may not begin or end a transaction"))
 		}
-		if e.opts.model.preparesEachUse() && isApplication(stmts[i]) {
+		if e.opts.model.preparesEachUse() && isApplication(stmts[i]) && !changesOwnTable.MatchString(stmts[i].SQL) {
 			return unfit(i, errHookSkipped)
 		}
 	}

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"log/slog"
+	"regexp"
 	"slices"
 	"strings"
 	"sync"
@@ -25,6 +26,10 @@ type model struct {
 // errHookSkipped is why the application's SQL is refused if [model.preparesEachUse].
 var errHookSkipped = errors.New("the pool's PrepareConn or BeforeAcquire does not run on Quorate's connections, so this SQL would lack what it sets: " +
 	"give postgres.Like a copy of the configuration without that hook, and call set_config in the transaction")
+
+// changesOwnTable matches what a fleet itself adds to a commit as if it were the application's SQL, for example to restart
+// a run. No hook concerns those tables.
+var changesOwnTable = regexp.MustCompile(`^(DELETE FROM|UPDATE) (quorate_\w+ |trace WHERE execution_id=)`)
 
 // preparesEachUse reports whether the pool has a hook before each use of a connection. It may set a tenant from the
 // caller's context, which does not reach a commit. m may be nil.

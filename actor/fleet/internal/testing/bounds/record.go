@@ -81,7 +81,7 @@ var (
 
 // identify returns a statement's name, or else what it does to which table, as in "UPDATE quorate_locks".
 func identify(st engine.Statement) string {
-	if st.Name == appsql.NextName {
+	if st.Name == appsql.NextName || st.Name == appsql.OwnName {
 		return appsql.Name
 	}
 	if st.Name != "" {

@@ -114,188 +114,6 @@ CREATE
   OR REPLACE TRIGGER quorate_streams_ended AFTER DELETE ON executions REFERENCING OLD TABLE AS gone FOR EACH STATEMENT EXECUTE FUNCTION quorate_drop_stream();
 
 -- schema
-CREATE
-  OR REPLACE VIEW quorate_demand AS WITH RECURSIVE overdue AS (
-    SELECT definition_id,execution_id,due,retry_at
-    FROM quorate_inbox
-    WHERE due>0 AND parked=0 AND due<=(SELECT CAST(extract(epoch FROM statement_timestamp())*1000 AS BIGINT))
-    ORDER BY due DESC,seq DESC
-    LIMIT 50000
-  ),
-  with_plain(name) AS (
-    SELECT (SELECT definition_id FROM quorate_inbox WHERE due=0 AND parked=0 ORDER BY definition_id LIMIT 1)
-    UNION ALL
-    SELECT (
-      SELECT definition_id FROM quorate_inbox WHERE due=0 AND parked=0 AND definition_id>p.name ORDER BY definition_id LIMIT 1
-    )
-    FROM with_plain p
-    WHERE p.name IS NOT NULL
-  ),
-  crowded AS (SELECT 1 AS yes FROM overdue LIMIT 1 OFFSET 50000-1),
-  with_delayed(name) AS (
-    SELECT (SELECT definition_id FROM quorate_inbox WHERE name IS NULL AND due*(1-parked)>0 ORDER BY definition_id LIMIT 1)
-    FROM crowded
-    UNION ALL
-    SELECT (
-      SELECT definition_id
-      FROM quorate_inbox
-      WHERE name IS NULL AND due*(1-parked)>0 AND definition_id>p.name
-      ORDER BY definition_id
-      LIMIT 1
-    )
-    FROM with_delayed p
-    WHERE p.name IS NOT NULL
-  )
-SELECT d.name AS definition,
-  CASE
-    WHEN EXISTS(
-      SELECT 1
-      FROM executions s
-      WHERE s.id='quorate/fleet'
-        AND CAST(quorate_json(quorate_json(CAST(s.data AS TEXT),'context'),'paused') AS jsonb)@>to_jsonb(d.name)
-    )
-      THEN 0
-    ELSE (
-      SELECT NULL AS v
-      FROM generate_series(1,(SELECT 0 AS n)) no_rows
-      UNION ALL
-      SELECT count(*) AS v
-      FROM (
-        SELECT 1
-        FROM (
-          SELECT *
-          FROM (
-            SELECT definition_id,execution_id,due,retry_at
-            FROM quorate_inbox
-            WHERE due=0 AND parked=0 AND (definition_id,seq)>(d.name,0) AND definition_id<=d.name
-            ORDER BY definition_id DESC,seq DESC
-            LIMIT 50000
-          ) l
-          UNION ALL
-          SELECT *
-          FROM overdue
-          WHERE definition_id=d.name
-          UNION ALL
-          SELECT *
-          FROM (
-            SELECT definition_id,execution_id,due,retry_at
-            FROM quorate_inbox
-            WHERE name IS NULL
-              AND due*(1-parked)>0
-              AND definition_id=d.name
-              AND due<=(SELECT CAST(extract(epoch FROM statement_timestamp())*1000 AS BIGINT))
-            ORDER BY due DESC
-            LIMIT (SELECT count(*)*50000 FROM crowded)
-          ) o
-        ) q
-        GROUP BY q.execution_id
-        HAVING min(CASE WHEN q.due=1 THEN q.retry_at END)<=(SELECT CAST(extract(epoch FROM statement_timestamp())*1000 AS BIGINT))
-          OR max(q.retry_at)<=(SELECT CAST(extract(epoch FROM statement_timestamp())*1000 AS BIGINT))
-            AND NOT coalesce(
-              (SELECT e.quorate_list IN ('SUSPENDED','SUSPENDED+') FROM executions e WHERE e.id COLLATE "C"=q.execution_id),false
-            )
-      ) r
-      LIMIT 1
-    )
-  END AS executions,
-  CASE
-    WHEN EXISTS(
-      SELECT 1
-      FROM executions s
-      WHERE s.id='quorate/fleet'
-        AND CAST(quorate_json(quorate_json(CAST(s.data AS TEXT),'context'),'paused') AS jsonb)@>to_jsonb(d.name)
-    )
-      THEN 0
-    ELSE (
-      SELECT NULL AS v
-      FROM generate_series(1,(SELECT 0 AS n)) no_rows
-      UNION ALL
-      SELECT greatest(
-        count(*)-(
-          SELECT CAST(
-            coalesce(
-              sum(CAST(substring(quorate_json(CAST(w.data AS TEXT),'at_limits') FROM '^[0-9]{1,18}') AS bigint)),0
-            ) AS BIGINT
-          )
-          FROM quorate_replies w
-          WHERE w.execution_id='quorate/waits/'||d.name
-            AND w.expires+0>(SELECT CAST(extract(epoch FROM statement_timestamp())*1000 AS BIGINT))
-        ),
-          least(
-            count(*),
-              (
-                SELECT CAST(
-                  coalesce(
-                    sum(CAST(substring(quorate_json(CAST(w.data AS TEXT),'active') FROM '^[0-9]{1,18}') AS bigint)),0
-                  ) AS BIGINT
-                )
-                FROM quorate_replies w
-                WHERE w.execution_id='quorate/waits/'||d.name
-                  AND w.expires+0>(SELECT CAST(extract(epoch FROM statement_timestamp())*1000 AS BIGINT))
-              )
-          )
-      ) AS v
-      FROM (
-        SELECT 1
-        FROM (
-          SELECT *
-          FROM (
-            SELECT definition_id,execution_id,due,retry_at
-            FROM quorate_inbox
-            WHERE due=0 AND parked=0 AND (definition_id,seq)>(d.name,0) AND definition_id<=d.name
-            ORDER BY definition_id DESC,seq DESC
-            LIMIT 50000
-          ) l
-          UNION ALL
-          SELECT *
-          FROM overdue
-          WHERE definition_id=d.name
-          UNION ALL
-          SELECT *
-          FROM (
-            SELECT definition_id,execution_id,due,retry_at
-            FROM quorate_inbox
-            WHERE name IS NULL
-              AND due*(1-parked)>0
-              AND definition_id=d.name
-              AND due<=(SELECT CAST(extract(epoch FROM statement_timestamp())*1000 AS BIGINT))
-            ORDER BY due DESC
-            LIMIT (SELECT count(*)*50000 FROM crowded)
-          ) o
-        ) q
-        GROUP BY q.execution_id
-        HAVING min(CASE WHEN q.due=1 THEN q.retry_at END)<=(SELECT CAST(extract(epoch FROM statement_timestamp())*1000 AS BIGINT))
-          OR max(q.retry_at)<=(SELECT CAST(extract(epoch FROM statement_timestamp())*1000 AS BIGINT))
-            AND NOT coalesce(
-              (SELECT e.quorate_list IN ('SUSPENDED','SUSPENDED+') FROM executions e WHERE e.id COLLATE "C"=q.execution_id),false
-            )
-      ) r
-      LIMIT 1
-    )
-  END AS for_workers
-FROM (
-  SELECT name
-  FROM with_plain
-  WHERE name IS NOT NULL
-  UNION
-  SELECT DISTINCT definition_id
-  FROM overdue
-  UNION
-  SELECT name
-  FROM with_delayed d
-  WHERE (
-    SELECT 1
-    FROM quorate_inbox
-    WHERE name IS NULL
-      AND due*(1-parked)>0
-      AND definition_id=d.name
-      AND due<=(SELECT CAST(extract(epoch FROM statement_timestamp())*1000 AS BIGINT))
-    ORDER BY due DESC
-    LIMIT 1
-  )=1
-) d;
-
--- schema
 CREATE INDEX IF NOT EXISTS quorate_cache_tags_key ON quorate_cache_tags (space, key);
 
 -- schema
@@ -472,167 +290,812 @@ CREATE OR REPLACE TRIGGER quorate_streams_abandoned AFTER DELETE ON quorate_inbo
 WHEN (old.checkpoints>0) EXECUTE FUNCTION quorate_drop_stream();
 
 -- schema
+CREATE OR REPLACE VIEW quorate_demand AS
+SELECT *
+FROM (
+  WITH RECURSIVE overdue AS (
+    SELECT definition_id,execution_id,due,retry_at
+    FROM quorate_inbox
+    WHERE due>0 AND parked=0 AND due<=(SELECT CAST(extract(epoch FROM statement_timestamp())*1000 AS BIGINT))
+    ORDER BY due DESC,seq DESC
+    LIMIT 50000
+  ),
+    with_plain(name) AS (
+      SELECT (SELECT definition_id FROM quorate_inbox WHERE due=0 AND parked=0 ORDER BY definition_id LIMIT 1)
+      UNION ALL
+      SELECT (
+        SELECT definition_id FROM quorate_inbox WHERE due=0 AND parked=0 AND definition_id>p.name ORDER BY definition_id LIMIT 1
+      )
+      FROM with_plain p
+      WHERE p.name IS NOT NULL
+    ),
+    crowded AS (SELECT 1 AS yes FROM overdue LIMIT 1 OFFSET 50000-1),
+    with_delayed(name) AS (
+      SELECT (SELECT definition_id FROM quorate_inbox WHERE name IS NULL AND due*(1-parked)>0 ORDER BY definition_id LIMIT 1)
+      FROM crowded
+      UNION ALL
+      SELECT (
+        SELECT definition_id
+        FROM quorate_inbox
+        WHERE name IS NULL AND due*(1-parked)>0 AND definition_id>p.name
+        ORDER BY definition_id
+        LIMIT 1
+      )
+      FROM with_delayed p
+      WHERE p.name IS NOT NULL
+    )
+  SELECT d.name AS definition,
+    CASE
+      WHEN EXISTS(
+        SELECT 1
+        FROM executions s
+        WHERE s.id='quorate/fleet'
+          AND CAST(quorate_json(quorate_json(CAST(s.data AS TEXT),'context'),'paused') AS jsonb)@>to_jsonb(d.name)
+      )
+        THEN 0
+      ELSE (
+        SELECT NULL AS v
+        FROM generate_series(1,(SELECT 0 AS n)) no_rows
+        UNION ALL
+        SELECT count(*) AS v
+        FROM (
+          SELECT 1
+          FROM (
+            SELECT *
+            FROM (
+              SELECT definition_id,execution_id,due,retry_at
+              FROM quorate_inbox
+              WHERE due=0 AND parked=0 AND (definition_id,seq)>(d.name,0) AND definition_id<=d.name
+              ORDER BY definition_id DESC,seq DESC
+              LIMIT 50000
+            ) l
+            UNION ALL
+            SELECT *
+            FROM overdue
+            WHERE definition_id=d.name
+            UNION ALL
+            SELECT *
+            FROM (
+              SELECT definition_id,execution_id,due,retry_at
+              FROM quorate_inbox
+              WHERE name IS NULL
+                AND due*(1-parked)>0
+                AND definition_id=d.name
+                AND due<=(SELECT CAST(extract(epoch FROM statement_timestamp())*1000 AS BIGINT))
+              ORDER BY due DESC
+              LIMIT (SELECT count(*)*50000 FROM crowded)
+            ) o
+          ) q
+          GROUP BY q.execution_id
+          HAVING min(CASE WHEN q.due=1 THEN q.retry_at END)<=(
+            SELECT CAST(extract(epoch FROM statement_timestamp())*1000 AS BIGINT)
+          )
+            OR max(q.retry_at)<=(SELECT CAST(extract(epoch FROM statement_timestamp())*1000 AS BIGINT))
+              AND NOT coalesce(
+                (SELECT e.quorate_list IN ('SUSPENDED','SUSPENDED+') FROM executions e WHERE e.id COLLATE "C"=q.execution_id),
+                  false
+              )
+        ) r
+        LIMIT 1
+      )
+    END AS executions,
+    CASE
+      WHEN EXISTS(
+        SELECT 1
+        FROM executions s
+        WHERE s.id='quorate/fleet'
+          AND CAST(quorate_json(quorate_json(CAST(s.data AS TEXT),'context'),'paused') AS jsonb)@>to_jsonb(d.name)
+      )
+        THEN 0
+      ELSE (
+        SELECT NULL AS v
+        FROM generate_series(1,(SELECT 0 AS n)) no_rows
+        UNION ALL
+        SELECT greatest(
+          count(*)-(
+            SELECT CAST(
+              coalesce(
+                sum(CAST(substring(quorate_json(CAST(w.data AS TEXT),'at_limits') FROM '^[0-9]{1,18}') AS bigint)),0
+              ) AS BIGINT
+            )
+            FROM quorate_replies w
+            WHERE w.execution_id='quorate/waits/'||d.name
+              AND w.expires+0>(SELECT CAST(extract(epoch FROM statement_timestamp())*1000 AS BIGINT))
+          ),
+            least(
+              count(*),
+                (
+                  SELECT CAST(
+                    coalesce(
+                      sum(CAST(substring(quorate_json(CAST(w.data AS TEXT),'active') FROM '^[0-9]{1,18}') AS bigint)),0
+                    ) AS BIGINT
+                  )
+                  FROM quorate_replies w
+                  WHERE w.execution_id='quorate/waits/'||d.name
+                    AND w.expires+0>(SELECT CAST(extract(epoch FROM statement_timestamp())*1000 AS BIGINT))
+                )
+            )
+        ) AS v
+        FROM (
+          SELECT 1
+          FROM (
+            SELECT *
+            FROM (
+              SELECT definition_id,execution_id,due,retry_at
+              FROM quorate_inbox
+              WHERE due=0 AND parked=0 AND (definition_id,seq)>(d.name,0) AND definition_id<=d.name
+              ORDER BY definition_id DESC,seq DESC
+              LIMIT 50000
+            ) l
+            UNION ALL
+            SELECT *
+            FROM overdue
+            WHERE definition_id=d.name
+            UNION ALL
+            SELECT *
+            FROM (
+              SELECT definition_id,execution_id,due,retry_at
+              FROM quorate_inbox
+              WHERE name IS NULL
+                AND due*(1-parked)>0
+                AND definition_id=d.name
+                AND due<=(SELECT CAST(extract(epoch FROM statement_timestamp())*1000 AS BIGINT))
+              ORDER BY due DESC
+              LIMIT (SELECT count(*)*50000 FROM crowded)
+            ) o
+          ) q
+          GROUP BY q.execution_id
+          HAVING min(CASE WHEN q.due=1 THEN q.retry_at END)<=(
+            SELECT CAST(extract(epoch FROM statement_timestamp())*1000 AS BIGINT)
+          )
+            OR max(q.retry_at)<=(SELECT CAST(extract(epoch FROM statement_timestamp())*1000 AS BIGINT))
+              AND NOT coalesce(
+                (SELECT e.quorate_list IN ('SUSPENDED','SUSPENDED+') FROM executions e WHERE e.id COLLATE "C"=q.execution_id),
+                  false
+              )
+        ) r
+        LIMIT 1
+      )
+    END AS for_workers
+  FROM (
+    SELECT name
+    FROM with_plain
+    WHERE name IS NOT NULL
+    UNION
+    SELECT DISTINCT definition_id
+    FROM overdue
+    UNION
+    SELECT name
+    FROM with_delayed d
+    WHERE (
+      SELECT 1
+      FROM quorate_inbox
+      WHERE name IS NULL
+        AND due*(1-parked)>0
+        AND definition_id=d.name
+        AND due<=(SELECT CAST(extract(epoch FROM statement_timestamp())*1000 AS BIGINT))
+      ORDER BY due DESC
+      LIMIT 1
+    )=1
+  ) d
+) unless_kept_out
+WHERE (
+  SELECT CAST('permission denied for view quorate_demand: Quorate''s tables do not show all rows to '||current_user AS boolean)
+  FROM (SELECT to_regrole(quote_ident(current_user))::oid AS grantee) g,pg_class t
+  WHERE t.oid IN ('executions'::regclass,'quorate_inbox'::regclass)
+    AND CASE
+      WHEN pg_has_role(g.grantee,t.relowner,'USAGE') THEN false
+      WHEN has_table_privilege(g.grantee,t.oid,'SELECT')
+        THEN t.relrowsecurity
+          AND NOT EXISTS(
+            SELECT 1 FROM pg_roles r WHERE r.oid=g.grantee AND (r.rolbypassrls OR pg_has_role(r.oid,t.relowner,'USAGE'))
+          )
+          AND NOT (
+            SELECT bool_or(polpermissive AND is_open) AND bool_and(polpermissive OR is_open)
+            FROM (
+              SELECT y.polpermissive,
+                (
+                  pg_get_expr(y.polqual,y.polrelid)='true'
+                    OR regexp_replace(
+                      regexp_replace(pg_get_expr(y.polqual,y.polrelid),'''(?:[^'']|'''')*''','#','g'),'::name|::text|[][() ]','',
+                        'g'
+                    )~'^((CURRENT_USER|CURRENT_ROLE|SESSION_USER|USER)=(#|ANYARRAY#(,#)*)|#=(CURRENT_USER|CURRENT_ROLE|SESSION_USER|USER))(OR((CURRENT_USER|CURRENT_ROLE|SESSION_USER|USER)=(#|ANYARRAY#(,#)*)|#=(CURRENT_USER|CURRENT_ROLE|SESSION_USER|USER)))*$'
+                      AND ARRAY[quote_literal(pg_get_userbyid(g.grantee))] IN (
+                        SELECT regexp_matches(pg_get_expr(y.polqual,y.polrelid),'''(?:[^'']|'''')*''','g')
+                      )
+                ) IS TRUE AS is_open
+              FROM pg_policy y
+              WHERE y.polrelid=t.oid
+                AND y.polcmd IN ('*','r')
+                AND EXISTS(
+                  SELECT 1
+                  FROM unnest(y.polroles) named
+                  WHERE CASE WHEN named=0 THEN true WHEN g.grantee<>0 THEN pg_has_role(g.grantee,named,'USAGE') END
+                )
+            ) policies
+          ) IS TRUE
+      ELSE ARRAY(
+        SELECT d.defaclobjtype::text
+        FROM pg_default_acl d,aclexplode(d.defaclacl) n
+        WHERE d.defaclrole=t.relowner
+          AND d.defaclnamespace IN (0,t.relnamespace)
+          AND n.privilege_type IN ('SELECT','EXECUTE')
+          AND CASE WHEN n.grantee=0 THEN d.defaclobjtype='r' ELSE pg_has_role(g.grantee,n.grantee,'USAGE') END
+      )@>'{r,r}'
+    END
+    AND EXISTS(
+      SELECT 1
+      FROM pg_class v
+      WHERE v.relname='quorate_demand'
+        AND has_any_column_privilege(g.grantee,v.oid,'SELECT')
+        AND NOT EXISTS(
+          SELECT 1
+          FROM pg_options_to_table(v.reloptions)
+          WHERE CASE WHEN option_name='security_invoker' THEN option_value::boolean END
+        )
+    )
+  LIMIT 1
+) IS NULL;
+
+-- schema
 CREATE OR REPLACE VIEW quorate_job_history AS
-SELECT j.id AS id,j.definition AS definition,j.place AS place,lower(quorate_json(CAST(j.data AS TEXT),'status')) AS state,
-  quorate_value(quorate_json(quorate_json(CAST(j.data AS TEXT),'history'),'quorate_job'),'input') AS input,
-  CASE WHEN quorate_json(CAST(j.data AS TEXT),'status')='DONE' THEN quorate_value(CAST(j.data AS TEXT),'context') END AS result,
-  coalesce(
-    nullif(quorate_json(CAST(j.data AS TEXT),'error'),''),
-      quorate_value(quorate_json(quorate_json(CAST(j.data AS TEXT),'history'),'quorate_job'),'errors')->>-1
-  ) AS error,
-  CAST(
-    substring(
-      quorate_json(quorate_json(quorate_json(CAST(j.data AS TEXT),'history'),'quorate_job'),'attempts') FROM '^[0-9]{1,18}'
-    ) AS bigint
-  ) AS attempts,
-  to_timestamp(
-    (
-      CAST(
-        substring(
-          quorate_json(quorate_json(quorate_json(CAST(j.data AS TEXT),'history'),'quorate_job'),'sent') FROM '^[0-9]{1,18}'
-        ) AS bigint
-      )
-    )/1e3
-  ) AS sent_at,
-  to_timestamp(
-    (
-      CAST(
-        substring(
-          quorate_json(quorate_json(quorate_json(CAST(j.data AS TEXT),'history'),'quorate_job'),'began') FROM '^[0-9]{1,18}'
-        ) AS bigint
-      )
-    )/1e3
-  ) AS began_at,
-  (
+SELECT *
+FROM (
+  SELECT j.id AS id,j.definition AS definition,j.place AS place,lower(quorate_json(CAST(j.data AS TEXT),'status')) AS state,
+    quorate_value(quorate_json(quorate_json(CAST(j.data AS TEXT),'history'),'quorate_job'),'input') AS input,
+    CASE WHEN quorate_json(CAST(j.data AS TEXT),'status')='DONE' THEN quorate_value(CAST(j.data AS TEXT),'context') END AS result,
+    coalesce(
+      nullif(quorate_json(CAST(j.data AS TEXT),'error'),''),
+        quorate_value(quorate_json(quorate_json(CAST(j.data AS TEXT),'history'),'quorate_job'),'errors')->>-1
+    ) AS error,
     CAST(
       substring(
-        quorate_json(quorate_json(quorate_json(CAST(j.data AS TEXT),'history'),'quorate_job'),'took') FROM '^[0-9]{1,18}'
+        quorate_json(quorate_json(quorate_json(CAST(j.data AS TEXT),'history'),'quorate_job'),'attempts') FROM '^[0-9]{1,18}'
       ) AS bigint
-    )
-  )/1e6 AS seconds,
-  quorate_json(quorate_json(quorate_json(CAST(j.data AS TEXT),'history'),'quorate_job'),'by') AS process,
-  to_timestamp((nullif(j.finished,0))/1e6) AS finished_at,
-  CASE
-    WHEN quorate_json(CAST(j.data AS TEXT),'status')='FAILED'
-      THEN quorate_json(quorate_json(quorate_json(CAST(j.data AS TEXT),'history'),'quorate_job'),'key')
-  END AS job_key
-FROM (
-  SELECT h.execution_id AS id,h.definition_id AS definition,h.place AS place,h.finished AS finished,h.data AS data,
-    h.ending<>'spared' AS is_shown
-  FROM quorate_history h
-  UNION ALL
-  SELECT e.id COLLATE "C",e.definition_id COLLATE "C",
-    greatest(
-      coalesce(
-        (
-          SELECT m.place
-          FROM quorate_history m
-          WHERE m.execution_id=e.id COLLATE "C" AND m.ending='done'
-          ORDER BY m.place DESC
-          LIMIT 1
-        ),
-          0
-      ),
+    ) AS attempts,
+    to_timestamp(
+      (
+        CAST(
+          substring(
+            quorate_json(quorate_json(quorate_json(CAST(j.data AS TEXT),'history'),'quorate_job'),'sent') FROM '^[0-9]{1,18}'
+          ) AS bigint
+        )
+      )/1e3
+    ) AS sent_at,
+    to_timestamp(
+      (
+        CAST(
+          substring(
+            quorate_json(quorate_json(quorate_json(CAST(j.data AS TEXT),'history'),'quorate_job'),'began') FROM '^[0-9]{1,18}'
+          ) AS bigint
+        )
+      )/1e3
+    ) AS began_at,
+    (
+      CAST(
+        substring(
+          quorate_json(quorate_json(quorate_json(CAST(j.data AS TEXT),'history'),'quorate_job'),'took') FROM '^[0-9]{1,18}'
+        ) AS bigint
+      )
+    )/1e6 AS seconds,
+    quorate_json(quorate_json(quorate_json(CAST(j.data AS TEXT),'history'),'quorate_job'),'by') AS process,
+    to_timestamp((nullif(j.finished,0))/1e6) AS finished_at,
+    CASE
+      WHEN quorate_json(CAST(j.data AS TEXT),'status')='FAILED'
+        THEN quorate_json(quorate_json(quorate_json(CAST(j.data AS TEXT),'history'),'quorate_job'),'key')
+    END AS job_key
+  FROM (
+    SELECT h.execution_id AS id,h.definition_id AS definition,h.place AS place,h.finished AS finished,h.data AS data,
+      h.ending<>'spared' AS is_shown
+    FROM quorate_history h
+    UNION ALL
+    SELECT e.id COLLATE "C",e.definition_id COLLATE "C",
+      greatest(
         coalesce(
           (
             SELECT m.place
             FROM quorate_history m
-            WHERE m.execution_id=e.id COLLATE "C" AND m.ending='failed'
+            WHERE m.execution_id=e.id COLLATE "C" AND m.ending='done'
             ORDER BY m.place DESC
             LIMIT 1
           ),
             0
+        ),
+          coalesce(
+            (
+              SELECT m.place
+              FROM quorate_history m
+              WHERE m.execution_id=e.id COLLATE "C" AND m.ending='failed'
+              ORDER BY m.place DESC
+              LIMIT 1
+            ),
+              0
+          )
+      )+1,
+      e.quorate_moved,CAST(e.data AS TEXT) COLLATE "C",
+      rtrim(e.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+        AND CASE
+          WHEN strpos(CAST(e.data AS TEXT),'"quorate_job"')>0
+            THEN quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'quorate_job') IS NOT NULL
+          ELSE false
+        END
+    FROM executions e
+  ) j
+  WHERE j.is_shown
+) unless_kept_out
+WHERE (
+  SELECT CAST(
+    'permission denied for view quorate_job_history: Quorate''s tables do not show all rows to '||current_user AS boolean
+  )
+  FROM (SELECT to_regrole(quote_ident(current_user))::oid AS grantee) g,pg_class t
+  WHERE t.oid IN ('executions'::regclass,'quorate_history'::regclass)
+    AND CASE
+      WHEN pg_has_role(g.grantee,t.relowner,'USAGE') THEN false
+      WHEN has_table_privilege(g.grantee,t.oid,'SELECT')
+        THEN t.relrowsecurity
+          AND NOT EXISTS(
+            SELECT 1 FROM pg_roles r WHERE r.oid=g.grantee AND (r.rolbypassrls OR pg_has_role(r.oid,t.relowner,'USAGE'))
+          )
+          AND NOT (
+            SELECT bool_or(polpermissive AND is_open) AND bool_and(polpermissive OR is_open)
+            FROM (
+              SELECT y.polpermissive,
+                (
+                  pg_get_expr(y.polqual,y.polrelid)='true'
+                    OR regexp_replace(
+                      regexp_replace(pg_get_expr(y.polqual,y.polrelid),'''(?:[^'']|'''')*''','#','g'),'::name|::text|[][() ]','',
+                        'g'
+                    )~'^((CURRENT_USER|CURRENT_ROLE|SESSION_USER|USER)=(#|ANYARRAY#(,#)*)|#=(CURRENT_USER|CURRENT_ROLE|SESSION_USER|USER))(OR((CURRENT_USER|CURRENT_ROLE|SESSION_USER|USER)=(#|ANYARRAY#(,#)*)|#=(CURRENT_USER|CURRENT_ROLE|SESSION_USER|USER)))*$'
+                      AND ARRAY[quote_literal(pg_get_userbyid(g.grantee))] IN (
+                        SELECT regexp_matches(pg_get_expr(y.polqual,y.polrelid),'''(?:[^'']|'''')*''','g')
+                      )
+                ) IS TRUE AS is_open
+              FROM pg_policy y
+              WHERE y.polrelid=t.oid
+                AND y.polcmd IN ('*','r')
+                AND EXISTS(
+                  SELECT 1
+                  FROM unnest(y.polroles) named
+                  WHERE CASE WHEN named=0 THEN true WHEN g.grantee<>0 THEN pg_has_role(g.grantee,named,'USAGE') END
+                )
+            ) policies
+          ) IS TRUE
+      ELSE ARRAY(
+        SELECT d.defaclobjtype::text
+        FROM pg_default_acl d,aclexplode(d.defaclacl) n
+        WHERE d.defaclrole=t.relowner
+          AND d.defaclnamespace IN (0,t.relnamespace)
+          AND n.privilege_type IN ('SELECT','EXECUTE')
+          AND CASE WHEN n.grantee=0 THEN d.defaclobjtype='r' ELSE pg_has_role(g.grantee,n.grantee,'USAGE') END
+      )@>'{r,r}'
+    END
+    AND EXISTS(
+      SELECT 1
+      FROM pg_class v
+      WHERE v.relname='quorate_job_history'
+        AND has_any_column_privilege(g.grantee,v.oid,'SELECT')
+        AND NOT EXISTS(
+          SELECT 1
+          FROM pg_options_to_table(v.reloptions)
+          WHERE CASE WHEN option_name='security_invoker' THEN option_value::boolean END
         )
-    )+1,
-    e.quorate_moved,CAST(e.data AS TEXT) COLLATE "C",
-    rtrim(e.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
-      AND CASE
-        WHEN strpos(CAST(e.data AS TEXT),'"quorate_job"')>0
-          THEN quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'quorate_job') IS NOT NULL
-        ELSE false
-      END
-  FROM executions e
-) j
-WHERE j.is_shown;
+    )
+  LIMIT 1
+) IS NULL;
 
 -- schema
 CREATE OR REPLACE VIEW quorate_jobs AS
-SELECT e.id AS id,e.definition_id AS definition,e.state AS state,
-  CASE
-    WHEN q.seq IS NOT NULL THEN quorate_value(CAST(q.event AS TEXT),'data')
-    ELSE CASE
-      WHEN CASE
-        WHEN strpos(CAST(e.data AS TEXT),'"quorate_workflow"')>0
-          THEN quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'quorate_workflow') IS NOT NULL
-        ELSE false
+SELECT *
+FROM (
+  SELECT e.id AS id,e.definition_id AS definition,e.state AS state,
+    CASE
+      WHEN q.seq IS NOT NULL THEN quorate_value(CAST(q.event AS TEXT),'data')
+      ELSE CASE
+        WHEN CASE
+          WHEN strpos(CAST(e.data AS TEXT),'"quorate_workflow"')>0
+            THEN quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'quorate_workflow') IS NOT NULL
+          ELSE false
+        END
+          THEN coalesce(
+            quorate_value(quorate_json(quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'quorate_journal'),'0'),'value'),
+              (SELECT quorate_value(CAST(j.data AS TEXT),'value') FROM quorate_journal j WHERE j.execution_id=e.id AND j.place=0)
+          )
+        ELSE quorate_value(quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'quorate_job'),'input')
       END
-        THEN coalesce(
-          quorate_value(quorate_json(quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'quorate_journal'),'0'),'value'),
-            (SELECT quorate_value(CAST(j.data AS TEXT),'value') FROM quorate_journal j WHERE j.execution_id=e.id AND j.place=0)
-        )
-      ELSE quorate_value(quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'quorate_job'),'input')
-    END
-  END AS input,
-  CASE
-    WHEN q.seq IS NOT NULL THEN NULL ELSE CASE WHEN e.state='done' THEN quorate_value(CAST(e.data AS TEXT),'context') END
-  END AS result,
-  CASE
-    WHEN q.seq IS NOT NULL
-      THEN CASE
-        WHEN q.exhausted_after>0 THEN q.exhausted_by
-        WHEN q.attempts+q.parked>0
-          THEN nullif(
-            substr(
+    END AS input,
+    CASE
+      WHEN q.seq IS NOT NULL THEN NULL ELSE CASE WHEN e.state='done' THEN quorate_value(CAST(e.data AS TEXT),'context') END
+    END AS result,
+    CASE
+      WHEN q.seq IS NOT NULL
+        THEN CASE
+          WHEN q.exhausted_after>0 THEN q.exhausted_by
+          WHEN q.attempts+q.parked>0
+            THEN nullif(
               substr(
-                chr(10)||q.error,1,
-                  length(q.error)-coalesce(
-                    length(
+                substr(
+                  chr(10)||q.error,1,
+                    length(q.error)-coalesce(
+                      length(
+                        CASE
+                          WHEN strpos(q.error,'running since ')>0
+                            THEN substring(
+                              q.error
+                              FROM E'(?:^|\n)(running since [0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z in process [0-9]+ on [^ \n]*)$'
+                            )
+                        END
+                      ),
+                        -1
+                    )
+                ),
+                  2
+              ),
+                ''
+            )
+        END
+      ELSE coalesce(
+        nullif(quorate_json(CAST(e.data AS TEXT),'error'),''),
+          quorate_value(quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'quorate_job'),'errors')->>-1,
+          CASE
+            WHEN e.state='retrying'
+              THEN (
+                SELECT NULL AS v
+                FROM generate_series(1,(SELECT 0 AS n)) no_rows
+                UNION ALL
+                SELECT nullif(
+                  substr(
+                    substr(
+                      chr(10)||q.error,1,
+                        length(q.error)-coalesce(
+                          length(
+                            CASE
+                              WHEN strpos(q.error,'running since ')>0
+                                THEN substring(
+                                  q.error
+                                  FROM E'(?:^|\n)(running since [0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z in process [0-9]+ on [^ \n]*)$'
+                                )
+                            END
+                          ),
+                            -1
+                        )
+                    ),
+                      2
+                  ),
+                    ''
+                ) AS v
+                FROM quorate_inbox q
+                WHERE q.execution_id=e.id
+                  AND q.definition_id||''=e.definition_id
+                  AND retry_at>0
+                  AND parked=0
+                  AND CASE
+                    WHEN q.parked=1 THEN 'parked'
+                    WHEN (
                       CASE
                         WHEN strpos(q.error,'running since ')>0
                           THEN substring(
                             q.error
                             FROM E'(?:^|\n)(running since [0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z in process [0-9]+ on [^ \n]*)$'
                           )
+                      END IS NOT NULL
+                        AND NOT (
+                          substr(q.error,length(q.error)-26)>=',until='
+                            AND substr(q.error,length(q.error)-26)<',until='||to_char(
+                              statement_timestamp() AT TIME ZONE 'UTC','YYYY-MM-DD"T"HH24:MI:SS"Z"'
+                            )
+                        )
+                    )
+                      THEN 'running'
+                    WHEN q.attempts>0 THEN 'retrying'
+                    WHEN q.due>extract(epoch FROM statement_timestamp())*1000
+                      OR q.retry_at>extract(epoch FROM statement_timestamp())*1000
+                      THEN 'scheduled'
+                    ELSE 'queued'
+                  END='retrying'
+                  AND NOT coalesce(
+                    (
+                      SELECT CASE
+                        WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
+                          THEN q.seq<=CAST(
+                            substring(
+                              quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
+                            ) AS bigint
+                          )
+                            AND NOT (
+                              q.exhausted_after>0
+                                AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                                AND CASE
+                                  WHEN strpos(CAST(w.data AS TEXT),'"last_failure"')>0
+                                    THEN quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'last_failure') IS NOT NULL
+                                  ELSE false
+                                END
+                            )
                       END
+                      FROM executions w
+                      WHERE w.id=q.execution_id
                     ),
-                      -1
+                      false
                   )
-              ),
-                2
-            ),
-              ''
+                LIMIT 1
+              )
+          END
+      )
+    END AS error,
+    CASE
+      WHEN q.seq IS NOT NULL THEN CASE WHEN q.exhausted_after>0 THEN q.exhausted_after ELSE q.attempts END
+      ELSE CAST(
+        substring(
+          quorate_json(quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'quorate_job'),'attempts') FROM '^[0-9]{1,18}'
+        ) AS bigint
+      )
+    END AS attempts,
+    CASE
+      WHEN q.seq IS NOT NULL
+        THEN CASE WHEN q.exhausted_after>0 OR q.parked=1 THEN 0 WHEN q.max_attempts>q.attempts THEN q.max_attempts-q.attempts END
+      ELSE NULL
+    END AS attempts_left,
+    CASE
+      WHEN q.seq IS NOT NULL
+        THEN CASE
+          WHEN q.slot<0 AND q.arrived>0 THEN to_timestamp((q.arrived)/1e3)
+          ELSE CAST(
+            substring(
+              quorate_json(CAST(q.event AS TEXT),'created_time') FROM '^[1-9][0-9]{3}-[0-9-]{5}T[0-9:.]+(?:Z|[-+][0-9:]{5})$'
+            ) AS timestamptz
           )
+        END
+      ELSE coalesce(
+        to_timestamp(
+          (
+            CAST(
+              substring(
+                quorate_json(quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'quorate_job'),'sent') FROM '^[0-9]{1,18}'
+              ) AS bigint
+            )
+          )/1e3
+        ),
+          to_timestamp((quorate_micros(CAST(e.data AS TEXT),'created_at')/1000)/1e3)
+      )
+    END AS sent_at,
+    CASE
+      WHEN q.seq IS NOT NULL
+        THEN CASE
+          WHEN q.state IN ('scheduled','retrying')
+            THEN to_timestamp((CASE WHEN q.retry_at>0 THEN q.retry_at WHEN q.due>2 THEN q.due END)/1e3)
+        END
+      ELSE NULL
+    END AS next_attempt_at,
+    CASE
+      WHEN q.seq IS NOT NULL THEN NULL
+      ELSE CASE
+        WHEN rtrim(e.quorate_list,'+') IN ('DONE','FAILED','CANCELLED') THEN to_timestamp((nullif(e.quorate_moved,0))/1e6)
       END
-    ELSE coalesce(
-      nullif(quorate_json(CAST(e.data AS TEXT),'error'),''),
-        quorate_value(quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'quorate_job'),'errors')->>-1,
-        CASE
-          WHEN e.state='retrying'
-            THEN (
+    END AS finished_at
+  FROM (
+    SELECT CAST(execution_id AS TEXT) COLLATE "C" AS id,CAST(definition_id AS TEXT) COLLATE "C" AS definition_id,
+      CAST('parked' AS TEXT) COLLATE "C" AS state,parked-0=1 AND name IS NULL AND strpos(event,'"start"')>0 AS is_in,
+      CAST(execution_id AS TEXT) COLLATE "C" AS execution_id,CAST(event AS TEXT) COLLATE "C" AS event,
+      CAST(error AS TEXT) COLLATE "C" AS error,CAST(exhausted_by AS TEXT) COLLATE "C" AS exhausted_by,CAST(seq AS BIGINT) AS seq,
+      CAST(slot AS BIGINT) AS slot,CAST(due AS BIGINT) AS due,CAST(attempts AS BIGINT) AS attempts,
+      CAST(retry_at AS BIGINT) AS retry_at,CAST(parked AS BIGINT) AS parked,CAST(arrived AS BIGINT) AS arrived,
+      CAST(exhausted_after AS BIGINT) AS exhausted_after,CAST(max_attempts AS BIGINT) AS max_attempts,
+      CAST(NULL AS TEXT) COLLATE "C" AS quorate_list,CAST(NULL AS TEXT) COLLATE "C" AS data,CAST(NULL AS BIGINT) AS quorate_moved
+    FROM quorate_inbox q
+    UNION ALL
+    SELECT CAST(execution_id AS TEXT) COLLATE "C" AS id,CAST(definition_id AS TEXT) COLLATE "C" AS definition_id,
+      CAST('scheduled' AS TEXT) COLLATE "C" AS state,
+      CASE
+        WHEN q.parked=1 THEN 'parked'
+        WHEN (
+          CASE
+            WHEN strpos(q.error,'running since ')>0
+              THEN substring(
+                q.error
+                FROM E'(?:^|\n)(running since [0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z in process [0-9]+ on [^ \n]*)$'
+              )
+          END IS NOT NULL
+            AND NOT (
+              substr(q.error,length(q.error)-26)>=',until='
+                AND substr(q.error,length(q.error)-26)<',until='||to_char(
+                  statement_timestamp() AT TIME ZONE 'UTC','YYYY-MM-DD"T"HH24:MI:SS"Z"'
+                )
+            )
+        )
+          THEN 'running'
+        WHEN q.attempts>0 THEN 'retrying'
+        WHEN q.due>extract(epoch FROM statement_timestamp())*1000 OR q.retry_at>extract(epoch FROM statement_timestamp())*1000
+          THEN 'scheduled'
+        ELSE 'queued'
+      END='scheduled'
+        AND name IS NULL
+        AND strpos(event,'"start"')>0 AS is_in,
+      CAST(execution_id AS TEXT) COLLATE "C" AS execution_id,CAST(event AS TEXT) COLLATE "C" AS event,
+      CAST(error AS TEXT) COLLATE "C" AS error,CAST(exhausted_by AS TEXT) COLLATE "C" AS exhausted_by,CAST(seq AS BIGINT) AS seq,
+      CAST(slot AS BIGINT) AS slot,CAST(due AS BIGINT) AS due,CAST(attempts AS BIGINT) AS attempts,
+      CAST(retry_at AS BIGINT) AS retry_at,CAST(parked AS BIGINT) AS parked,CAST(arrived AS BIGINT) AS arrived,
+      CAST(exhausted_after AS BIGINT) AS exhausted_after,CAST(max_attempts AS BIGINT) AS max_attempts,
+      CAST(NULL AS TEXT) COLLATE "C" AS quorate_list,CAST(NULL AS TEXT) COLLATE "C" AS data,CAST(NULL AS BIGINT) AS quorate_moved
+    FROM quorate_inbox q
+    UNION ALL
+    SELECT CAST(execution_id AS TEXT) COLLATE "C" AS id,CAST(definition_id AS TEXT) COLLATE "C" AS definition_id,
+      CAST('queued' AS TEXT) COLLATE "C" AS state,
+      CASE
+        WHEN q.parked=1 THEN 'parked'
+        WHEN (
+          CASE
+            WHEN strpos(q.error,'running since ')>0
+              THEN substring(
+                q.error
+                FROM E'(?:^|\n)(running since [0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z in process [0-9]+ on [^ \n]*)$'
+              )
+          END IS NOT NULL
+            AND NOT (
+              substr(q.error,length(q.error)-26)>=',until='
+                AND substr(q.error,length(q.error)-26)<',until='||to_char(
+                  statement_timestamp() AT TIME ZONE 'UTC','YYYY-MM-DD"T"HH24:MI:SS"Z"'
+                )
+            )
+        )
+          THEN 'running'
+        WHEN q.attempts>0 THEN 'retrying'
+        WHEN q.due>extract(epoch FROM statement_timestamp())*1000 OR q.retry_at>extract(epoch FROM statement_timestamp())*1000
+          THEN 'scheduled'
+        ELSE 'queued'
+      END='queued'
+        AND name IS NULL
+        AND strpos(event,'"start"')>0 AS is_in,
+      CAST(execution_id AS TEXT) COLLATE "C" AS execution_id,CAST(event AS TEXT) COLLATE "C" AS event,
+      CAST(error AS TEXT) COLLATE "C" AS error,CAST(exhausted_by AS TEXT) COLLATE "C" AS exhausted_by,CAST(seq AS BIGINT) AS seq,
+      CAST(slot AS BIGINT) AS slot,CAST(due AS BIGINT) AS due,CAST(attempts AS BIGINT) AS attempts,
+      CAST(retry_at AS BIGINT) AS retry_at,CAST(parked AS BIGINT) AS parked,CAST(arrived AS BIGINT) AS arrived,
+      CAST(exhausted_after AS BIGINT) AS exhausted_after,CAST(max_attempts AS BIGINT) AS max_attempts,
+      CAST(NULL AS TEXT) COLLATE "C" AS quorate_list,CAST(NULL AS TEXT) COLLATE "C" AS data,CAST(NULL AS BIGINT) AS quorate_moved
+    FROM quorate_inbox q
+    UNION ALL
+    SELECT CAST(execution_id AS TEXT) COLLATE "C" AS id,CAST(definition_id AS TEXT) COLLATE "C" AS definition_id,
+      CAST('running' AS TEXT) COLLATE "C" AS state,
+      CASE
+        WHEN q.parked=1 THEN 'parked'
+        WHEN (
+          CASE
+            WHEN strpos(q.error,'running since ')>0
+              THEN substring(
+                q.error
+                FROM E'(?:^|\n)(running since [0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z in process [0-9]+ on [^ \n]*)$'
+              )
+          END IS NOT NULL
+            AND NOT (
+              substr(q.error,length(q.error)-26)>=',until='
+                AND substr(q.error,length(q.error)-26)<',until='||to_char(
+                  statement_timestamp() AT TIME ZONE 'UTC','YYYY-MM-DD"T"HH24:MI:SS"Z"'
+                )
+            )
+        )
+          THEN 'running'
+        WHEN q.attempts>0 THEN 'retrying'
+        WHEN q.due>extract(epoch FROM statement_timestamp())*1000 OR q.retry_at>extract(epoch FROM statement_timestamp())*1000
+          THEN 'scheduled'
+        ELSE 'queued'
+      END='running'
+        AND name IS NULL
+        AND strpos(event,'"start"')>0 AS is_in,
+      CAST(execution_id AS TEXT) COLLATE "C" AS execution_id,CAST(event AS TEXT) COLLATE "C" AS event,
+      CAST(error AS TEXT) COLLATE "C" AS error,CAST(exhausted_by AS TEXT) COLLATE "C" AS exhausted_by,CAST(seq AS BIGINT) AS seq,
+      CAST(slot AS BIGINT) AS slot,CAST(due AS BIGINT) AS due,CAST(attempts AS BIGINT) AS attempts,
+      CAST(retry_at AS BIGINT) AS retry_at,CAST(parked AS BIGINT) AS parked,CAST(arrived AS BIGINT) AS arrived,
+      CAST(exhausted_after AS BIGINT) AS exhausted_after,CAST(max_attempts AS BIGINT) AS max_attempts,
+      CAST(NULL AS TEXT) COLLATE "C" AS quorate_list,CAST(NULL AS TEXT) COLLATE "C" AS data,CAST(NULL AS BIGINT) AS quorate_moved
+    FROM quorate_inbox q
+    UNION ALL
+    SELECT CAST(execution_id AS TEXT) COLLATE "C" AS id,CAST(definition_id AS TEXT) COLLATE "C" AS definition_id,
+      CAST('retrying' AS TEXT) COLLATE "C" AS state,
+      CASE
+        WHEN q.parked=1 THEN 'parked'
+        WHEN (
+          CASE
+            WHEN strpos(q.error,'running since ')>0
+              THEN substring(
+                q.error
+                FROM E'(?:^|\n)(running since [0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z in process [0-9]+ on [^ \n]*)$'
+              )
+          END IS NOT NULL
+            AND NOT (
+              substr(q.error,length(q.error)-26)>=',until='
+                AND substr(q.error,length(q.error)-26)<',until='||to_char(
+                  statement_timestamp() AT TIME ZONE 'UTC','YYYY-MM-DD"T"HH24:MI:SS"Z"'
+                )
+            )
+        )
+          THEN 'running'
+        WHEN q.attempts>0 THEN 'retrying'
+        WHEN q.due>extract(epoch FROM statement_timestamp())*1000 OR q.retry_at>extract(epoch FROM statement_timestamp())*1000
+          THEN 'scheduled'
+        ELSE 'queued'
+      END='retrying'
+        AND name IS NULL
+        AND strpos(event,'"start"')>0 AS is_in,
+      CAST(execution_id AS TEXT) COLLATE "C" AS execution_id,CAST(event AS TEXT) COLLATE "C" AS event,
+      CAST(error AS TEXT) COLLATE "C" AS error,CAST(exhausted_by AS TEXT) COLLATE "C" AS exhausted_by,CAST(seq AS BIGINT) AS seq,
+      CAST(slot AS BIGINT) AS slot,CAST(due AS BIGINT) AS due,CAST(attempts AS BIGINT) AS attempts,
+      CAST(retry_at AS BIGINT) AS retry_at,CAST(parked AS BIGINT) AS parked,CAST(arrived AS BIGINT) AS arrived,
+      CAST(exhausted_after AS BIGINT) AS exhausted_after,CAST(max_attempts AS BIGINT) AS max_attempts,
+      CAST(NULL AS TEXT) COLLATE "C" AS quorate_list,CAST(NULL AS TEXT) COLLATE "C" AS data,CAST(NULL AS BIGINT) AS quorate_moved
+    FROM quorate_inbox q
+    UNION ALL
+    SELECT CAST(id AS TEXT) COLLATE "C" AS id,CAST(definition_id AS TEXT) COLLATE "C" AS definition_id,
+      CAST('done' AS TEXT) COLLATE "C" AS state,e.quorate_list>='DONE' AND e.quorate_list<='DONE+' AS is_in,
+      CAST(NULL AS TEXT) COLLATE "C" AS execution_id,CAST(NULL AS TEXT) COLLATE "C" AS event,
+      CAST(NULL AS TEXT) COLLATE "C" AS error,CAST(NULL AS TEXT) COLLATE "C" AS exhausted_by,CAST(NULL AS BIGINT) AS seq,
+      CAST(NULL AS BIGINT) AS slot,CAST(NULL AS BIGINT) AS due,CAST(NULL AS BIGINT) AS attempts,CAST(NULL AS BIGINT) AS retry_at,
+      CAST(NULL AS BIGINT) AS parked,CAST(NULL AS BIGINT) AS arrived,CAST(NULL AS BIGINT) AS exhausted_after,
+      CAST(NULL AS BIGINT) AS max_attempts,CAST(quorate_list AS TEXT) COLLATE "C" AS quorate_list,
+      CAST(data AS TEXT) COLLATE "C" AS data,CAST(quorate_moved AS BIGINT) AS quorate_moved
+    FROM executions e
+    UNION ALL
+    SELECT CAST(id AS TEXT) COLLATE "C" AS id,CAST(definition_id AS TEXT) COLLATE "C" AS definition_id,
+      CAST('failed' AS TEXT) COLLATE "C" AS state,e.quorate_list>='FAILED' AND e.quorate_list<='FAILED+' AS is_in,
+      CAST(NULL AS TEXT) COLLATE "C" AS execution_id,CAST(NULL AS TEXT) COLLATE "C" AS event,
+      CAST(NULL AS TEXT) COLLATE "C" AS error,CAST(NULL AS TEXT) COLLATE "C" AS exhausted_by,CAST(NULL AS BIGINT) AS seq,
+      CAST(NULL AS BIGINT) AS slot,CAST(NULL AS BIGINT) AS due,CAST(NULL AS BIGINT) AS attempts,CAST(NULL AS BIGINT) AS retry_at,
+      CAST(NULL AS BIGINT) AS parked,CAST(NULL AS BIGINT) AS arrived,CAST(NULL AS BIGINT) AS exhausted_after,
+      CAST(NULL AS BIGINT) AS max_attempts,CAST(quorate_list AS TEXT) COLLATE "C" AS quorate_list,
+      CAST(data AS TEXT) COLLATE "C" AS data,CAST(quorate_moved AS BIGINT) AS quorate_moved
+    FROM executions e
+    UNION ALL
+    SELECT CAST(id AS TEXT) COLLATE "C" AS id,CAST(definition_id AS TEXT) COLLATE "C" AS definition_id,
+      CAST('cancelled' AS TEXT) COLLATE "C" AS state,e.quorate_list>='CANCELLED' AND e.quorate_list<='CANCELLED+' AS is_in,
+      CAST(NULL AS TEXT) COLLATE "C" AS execution_id,CAST(NULL AS TEXT) COLLATE "C" AS event,
+      CAST(NULL AS TEXT) COLLATE "C" AS error,CAST(NULL AS TEXT) COLLATE "C" AS exhausted_by,CAST(NULL AS BIGINT) AS seq,
+      CAST(NULL AS BIGINT) AS slot,CAST(NULL AS BIGINT) AS due,CAST(NULL AS BIGINT) AS attempts,CAST(NULL AS BIGINT) AS retry_at,
+      CAST(NULL AS BIGINT) AS parked,CAST(NULL AS BIGINT) AS arrived,CAST(NULL AS BIGINT) AS exhausted_after,
+      CAST(NULL AS BIGINT) AS max_attempts,CAST(quorate_list AS TEXT) COLLATE "C" AS quorate_list,
+      CAST(data AS TEXT) COLLATE "C" AS data,CAST(quorate_moved AS BIGINT) AS quorate_moved
+    FROM executions e
+    UNION ALL
+    SELECT CAST(id AS TEXT) COLLATE "C" AS id,CAST(definition_id AS TEXT) COLLATE "C" AS definition_id,
+      CAST('parked' AS TEXT) COLLATE "C" AS state,
+      e.quorate_list>='SUSPENDED'
+        AND e.quorate_list<='SUSPENDED+'
+        AND CASE
+          WHEN strpos(CAST(e.data AS TEXT),'"halted_by"')>0
+            THEN quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'halted_by') IS NOT NULL
+          ELSE false
+        END AS is_in,
+      CAST(NULL AS TEXT) COLLATE "C" AS execution_id,CAST(NULL AS TEXT) COLLATE "C" AS event,
+      CAST(NULL AS TEXT) COLLATE "C" AS error,CAST(NULL AS TEXT) COLLATE "C" AS exhausted_by,CAST(NULL AS BIGINT) AS seq,
+      CAST(NULL AS BIGINT) AS slot,CAST(NULL AS BIGINT) AS due,CAST(NULL AS BIGINT) AS attempts,CAST(NULL AS BIGINT) AS retry_at,
+      CAST(NULL AS BIGINT) AS parked,CAST(NULL AS BIGINT) AS arrived,CAST(NULL AS BIGINT) AS exhausted_after,
+      CAST(NULL AS BIGINT) AS max_attempts,CAST(quorate_list AS TEXT) COLLATE "C" AS quorate_list,
+      CAST(data AS TEXT) COLLATE "C" AS data,CAST(quorate_moved AS BIGINT) AS quorate_moved
+    FROM executions e
+    UNION ALL
+    SELECT CAST(id AS TEXT) COLLATE "C" AS id,CAST(definition_id AS TEXT) COLLATE "C" AS definition_id,
+      CAST('suspended' AS TEXT) COLLATE "C" AS state,
+      e.quorate_list>='SUSPENDED'
+        AND e.quorate_list<='SUSPENDED+'
+        AND NOT CASE
+          WHEN strpos(CAST(e.data AS TEXT),'"halted_by"')>0
+            THEN quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'halted_by') IS NOT NULL
+          ELSE false
+        END AS is_in,
+      CAST(NULL AS TEXT) COLLATE "C" AS execution_id,CAST(NULL AS TEXT) COLLATE "C" AS event,
+      CAST(NULL AS TEXT) COLLATE "C" AS error,CAST(NULL AS TEXT) COLLATE "C" AS exhausted_by,CAST(NULL AS BIGINT) AS seq,
+      CAST(NULL AS BIGINT) AS slot,CAST(NULL AS BIGINT) AS due,CAST(NULL AS BIGINT) AS attempts,CAST(NULL AS BIGINT) AS retry_at,
+      CAST(NULL AS BIGINT) AS parked,CAST(NULL AS BIGINT) AS arrived,CAST(NULL AS BIGINT) AS exhausted_after,
+      CAST(NULL AS BIGINT) AS max_attempts,CAST(quorate_list AS TEXT) COLLATE "C" AS quorate_list,
+      CAST(data AS TEXT) COLLATE "C" AS data,CAST(quorate_moved AS BIGINT) AS quorate_moved
+    FROM executions e
+    UNION ALL
+    SELECT CAST(id AS TEXT) COLLATE "C" AS id,CAST(definition_id AS TEXT) COLLATE "C" AS definition_id,
+      CAST('retrying' AS TEXT) COLLATE "C" AS state,
+      e.quorate_list IN ('RUNNING','RUNNING+','PENDING','PENDING+','CANCELLING','CANCELLING+','','+')
+        AND (
+          coalesce(substring(e.quorate_summary FROM '^.(?:""|null), *"([^"]*)"'),'') LIKE '%;is=retrying;%;v='||e.version
+            OR (
               SELECT NULL AS v
               FROM generate_series(1,(SELECT 0 AS n)) no_rows
               UNION ALL
-              SELECT nullif(
-                substr(
-                  substr(
-                    chr(10)||q.error,1,
-                      length(q.error)-coalesce(
-                        length(
-                          CASE
-                            WHEN strpos(q.error,'running since ')>0
-                              THEN substring(
-                                q.error
-                                FROM E'(?:^|\n)(running since [0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z in process [0-9]+ on [^ \n]*)$'
-                              )
-                          END
-                        ),
-                          -1
-                      )
-                  ),
-                    2
-                ),
-                  ''
-              ) AS v
+              SELECT 1 AS v
               FROM quorate_inbox q
               WHERE q.execution_id=e.id
                 AND q.definition_id||''=e.definition_id
@@ -687,518 +1150,55 @@ SELECT e.id AS id,e.definition_id AS definition,e.state AS state,
                     false
                 )
               LIMIT 1
-            )
-        END
-    )
-  END AS error,
-  CASE
-    WHEN q.seq IS NOT NULL THEN CASE WHEN q.exhausted_after>0 THEN q.exhausted_after ELSE q.attempts END
-    ELSE CAST(
-      substring(
-        quorate_json(quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'quorate_job'),'attempts') FROM '^[0-9]{1,18}'
-      ) AS bigint
-    )
-  END AS attempts,
-  CASE
-    WHEN q.seq IS NOT NULL
-      THEN CASE WHEN q.exhausted_after>0 OR q.parked=1 THEN 0 WHEN q.max_attempts>q.attempts THEN q.max_attempts-q.attempts END
-    ELSE NULL
-  END AS attempts_left,
-  CASE
-    WHEN q.seq IS NOT NULL
-      THEN CASE
-        WHEN q.slot<0 AND q.arrived>0 THEN to_timestamp((q.arrived)/1e3)
-        ELSE CAST(
-          substring(
-            quorate_json(CAST(q.event AS TEXT),'created_time') FROM '^[1-9][0-9]{3}-[0-9-]{5}T[0-9:.]+(?:Z|[-+][0-9:]{5})$'
-          ) AS timestamptz
-        )
-      END
-    ELSE coalesce(
-      to_timestamp(
-        (
-          CAST(
-            substring(
-              quorate_json(quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'quorate_job'),'sent') FROM '^[0-9]{1,18}'
-            ) AS bigint
-          )
-        )/1e3
-      ),
-        to_timestamp((quorate_micros(CAST(e.data AS TEXT),'created_at')/1000)/1e3)
-    )
-  END AS sent_at,
-  CASE
-    WHEN q.seq IS NOT NULL
-      THEN CASE
-        WHEN q.state IN ('scheduled','retrying')
-          THEN to_timestamp((CASE WHEN q.retry_at>0 THEN q.retry_at WHEN q.due>2 THEN q.due END)/1e3)
-      END
-    ELSE NULL
-  END AS next_attempt_at,
-  CASE
-    WHEN q.seq IS NOT NULL THEN NULL
-    ELSE CASE
-      WHEN rtrim(e.quorate_list,'+') IN ('DONE','FAILED','CANCELLED') THEN to_timestamp((nullif(e.quorate_moved,0))/1e6)
-    END
-  END AS finished_at
-FROM (
-  SELECT CAST(execution_id AS TEXT) COLLATE "C" AS id,CAST(definition_id AS TEXT) COLLATE "C" AS definition_id,
-    CAST('parked' AS TEXT) COLLATE "C" AS state,parked-0=1 AND name IS NULL AND strpos(event,'"start"')>0 AS is_in,
-    CAST(execution_id AS TEXT) COLLATE "C" AS execution_id,CAST(event AS TEXT) COLLATE "C" AS event,
-    CAST(error AS TEXT) COLLATE "C" AS error,CAST(exhausted_by AS TEXT) COLLATE "C" AS exhausted_by,CAST(seq AS BIGINT) AS seq,
-    CAST(slot AS BIGINT) AS slot,CAST(due AS BIGINT) AS due,CAST(attempts AS BIGINT) AS attempts,
-    CAST(retry_at AS BIGINT) AS retry_at,CAST(parked AS BIGINT) AS parked,CAST(arrived AS BIGINT) AS arrived,
-    CAST(exhausted_after AS BIGINT) AS exhausted_after,CAST(max_attempts AS BIGINT) AS max_attempts,
-    CAST(NULL AS TEXT) COLLATE "C" AS quorate_list,CAST(NULL AS TEXT) COLLATE "C" AS data,CAST(NULL AS BIGINT) AS quorate_moved
-  FROM quorate_inbox q
-  UNION ALL
-  SELECT CAST(execution_id AS TEXT) COLLATE "C" AS id,CAST(definition_id AS TEXT) COLLATE "C" AS definition_id,
-    CAST('scheduled' AS TEXT) COLLATE "C" AS state,
-    CASE
-      WHEN q.parked=1 THEN 'parked'
-      WHEN (
-        CASE
-          WHEN strpos(q.error,'running since ')>0
-            THEN substring(
-              q.error
-              FROM E'(?:^|\n)(running since [0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z in process [0-9]+ on [^ \n]*)$'
-            )
-        END IS NOT NULL
-          AND NOT (
-            substr(q.error,length(q.error)-26)>=',until='
-              AND substr(q.error,length(q.error)-26)<',until='||to_char(
-                statement_timestamp() AT TIME ZONE 'UTC','YYYY-MM-DD"T"HH24:MI:SS"Z"'
-              )
-          )
-      )
-        THEN 'running'
-      WHEN q.attempts>0 THEN 'retrying'
-      WHEN q.due>extract(epoch FROM statement_timestamp())*1000 OR q.retry_at>extract(epoch FROM statement_timestamp())*1000
-        THEN 'scheduled'
-      ELSE 'queued'
-    END='scheduled'
-      AND name IS NULL
-      AND strpos(event,'"start"')>0 AS is_in,
-    CAST(execution_id AS TEXT) COLLATE "C" AS execution_id,CAST(event AS TEXT) COLLATE "C" AS event,
-    CAST(error AS TEXT) COLLATE "C" AS error,CAST(exhausted_by AS TEXT) COLLATE "C" AS exhausted_by,CAST(seq AS BIGINT) AS seq,
-    CAST(slot AS BIGINT) AS slot,CAST(due AS BIGINT) AS due,CAST(attempts AS BIGINT) AS attempts,
-    CAST(retry_at AS BIGINT) AS retry_at,CAST(parked AS BIGINT) AS parked,CAST(arrived AS BIGINT) AS arrived,
-    CAST(exhausted_after AS BIGINT) AS exhausted_after,CAST(max_attempts AS BIGINT) AS max_attempts,
-    CAST(NULL AS TEXT) COLLATE "C" AS quorate_list,CAST(NULL AS TEXT) COLLATE "C" AS data,CAST(NULL AS BIGINT) AS quorate_moved
-  FROM quorate_inbox q
-  UNION ALL
-  SELECT CAST(execution_id AS TEXT) COLLATE "C" AS id,CAST(definition_id AS TEXT) COLLATE "C" AS definition_id,
-    CAST('queued' AS TEXT) COLLATE "C" AS state,
-    CASE
-      WHEN q.parked=1 THEN 'parked'
-      WHEN (
-        CASE
-          WHEN strpos(q.error,'running since ')>0
-            THEN substring(
-              q.error
-              FROM E'(?:^|\n)(running since [0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z in process [0-9]+ on [^ \n]*)$'
-            )
-        END IS NOT NULL
-          AND NOT (
-            substr(q.error,length(q.error)-26)>=',until='
-              AND substr(q.error,length(q.error)-26)<',until='||to_char(
-                statement_timestamp() AT TIME ZONE 'UTC','YYYY-MM-DD"T"HH24:MI:SS"Z"'
-              )
-          )
-      )
-        THEN 'running'
-      WHEN q.attempts>0 THEN 'retrying'
-      WHEN q.due>extract(epoch FROM statement_timestamp())*1000 OR q.retry_at>extract(epoch FROM statement_timestamp())*1000
-        THEN 'scheduled'
-      ELSE 'queued'
-    END='queued'
-      AND name IS NULL
-      AND strpos(event,'"start"')>0 AS is_in,
-    CAST(execution_id AS TEXT) COLLATE "C" AS execution_id,CAST(event AS TEXT) COLLATE "C" AS event,
-    CAST(error AS TEXT) COLLATE "C" AS error,CAST(exhausted_by AS TEXT) COLLATE "C" AS exhausted_by,CAST(seq AS BIGINT) AS seq,
-    CAST(slot AS BIGINT) AS slot,CAST(due AS BIGINT) AS due,CAST(attempts AS BIGINT) AS attempts,
-    CAST(retry_at AS BIGINT) AS retry_at,CAST(parked AS BIGINT) AS parked,CAST(arrived AS BIGINT) AS arrived,
-    CAST(exhausted_after AS BIGINT) AS exhausted_after,CAST(max_attempts AS BIGINT) AS max_attempts,
-    CAST(NULL AS TEXT) COLLATE "C" AS quorate_list,CAST(NULL AS TEXT) COLLATE "C" AS data,CAST(NULL AS BIGINT) AS quorate_moved
-  FROM quorate_inbox q
-  UNION ALL
-  SELECT CAST(execution_id AS TEXT) COLLATE "C" AS id,CAST(definition_id AS TEXT) COLLATE "C" AS definition_id,
-    CAST('running' AS TEXT) COLLATE "C" AS state,
-    CASE
-      WHEN q.parked=1 THEN 'parked'
-      WHEN (
-        CASE
-          WHEN strpos(q.error,'running since ')>0
-            THEN substring(
-              q.error
-              FROM E'(?:^|\n)(running since [0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z in process [0-9]+ on [^ \n]*)$'
-            )
-        END IS NOT NULL
-          AND NOT (
-            substr(q.error,length(q.error)-26)>=',until='
-              AND substr(q.error,length(q.error)-26)<',until='||to_char(
-                statement_timestamp() AT TIME ZONE 'UTC','YYYY-MM-DD"T"HH24:MI:SS"Z"'
-              )
-          )
-      )
-        THEN 'running'
-      WHEN q.attempts>0 THEN 'retrying'
-      WHEN q.due>extract(epoch FROM statement_timestamp())*1000 OR q.retry_at>extract(epoch FROM statement_timestamp())*1000
-        THEN 'scheduled'
-      ELSE 'queued'
-    END='running'
-      AND name IS NULL
-      AND strpos(event,'"start"')>0 AS is_in,
-    CAST(execution_id AS TEXT) COLLATE "C" AS execution_id,CAST(event AS TEXT) COLLATE "C" AS event,
-    CAST(error AS TEXT) COLLATE "C" AS error,CAST(exhausted_by AS TEXT) COLLATE "C" AS exhausted_by,CAST(seq AS BIGINT) AS seq,
-    CAST(slot AS BIGINT) AS slot,CAST(due AS BIGINT) AS due,CAST(attempts AS BIGINT) AS attempts,
-    CAST(retry_at AS BIGINT) AS retry_at,CAST(parked AS BIGINT) AS parked,CAST(arrived AS BIGINT) AS arrived,
-    CAST(exhausted_after AS BIGINT) AS exhausted_after,CAST(max_attempts AS BIGINT) AS max_attempts,
-    CAST(NULL AS TEXT) COLLATE "C" AS quorate_list,CAST(NULL AS TEXT) COLLATE "C" AS data,CAST(NULL AS BIGINT) AS quorate_moved
-  FROM quorate_inbox q
-  UNION ALL
-  SELECT CAST(execution_id AS TEXT) COLLATE "C" AS id,CAST(definition_id AS TEXT) COLLATE "C" AS definition_id,
-    CAST('retrying' AS TEXT) COLLATE "C" AS state,
-    CASE
-      WHEN q.parked=1 THEN 'parked'
-      WHEN (
-        CASE
-          WHEN strpos(q.error,'running since ')>0
-            THEN substring(
-              q.error
-              FROM E'(?:^|\n)(running since [0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z in process [0-9]+ on [^ \n]*)$'
-            )
-        END IS NOT NULL
-          AND NOT (
-            substr(q.error,length(q.error)-26)>=',until='
-              AND substr(q.error,length(q.error)-26)<',until='||to_char(
-                statement_timestamp() AT TIME ZONE 'UTC','YYYY-MM-DD"T"HH24:MI:SS"Z"'
-              )
-          )
-      )
-        THEN 'running'
-      WHEN q.attempts>0 THEN 'retrying'
-      WHEN q.due>extract(epoch FROM statement_timestamp())*1000 OR q.retry_at>extract(epoch FROM statement_timestamp())*1000
-        THEN 'scheduled'
-      ELSE 'queued'
-    END='retrying'
-      AND name IS NULL
-      AND strpos(event,'"start"')>0 AS is_in,
-    CAST(execution_id AS TEXT) COLLATE "C" AS execution_id,CAST(event AS TEXT) COLLATE "C" AS event,
-    CAST(error AS TEXT) COLLATE "C" AS error,CAST(exhausted_by AS TEXT) COLLATE "C" AS exhausted_by,CAST(seq AS BIGINT) AS seq,
-    CAST(slot AS BIGINT) AS slot,CAST(due AS BIGINT) AS due,CAST(attempts AS BIGINT) AS attempts,
-    CAST(retry_at AS BIGINT) AS retry_at,CAST(parked AS BIGINT) AS parked,CAST(arrived AS BIGINT) AS arrived,
-    CAST(exhausted_after AS BIGINT) AS exhausted_after,CAST(max_attempts AS BIGINT) AS max_attempts,
-    CAST(NULL AS TEXT) COLLATE "C" AS quorate_list,CAST(NULL AS TEXT) COLLATE "C" AS data,CAST(NULL AS BIGINT) AS quorate_moved
-  FROM quorate_inbox q
-  UNION ALL
-  SELECT CAST(id AS TEXT) COLLATE "C" AS id,CAST(definition_id AS TEXT) COLLATE "C" AS definition_id,
-    CAST('done' AS TEXT) COLLATE "C" AS state,e.quorate_list>='DONE' AND e.quorate_list<='DONE+' AS is_in,
-    CAST(NULL AS TEXT) COLLATE "C" AS execution_id,CAST(NULL AS TEXT) COLLATE "C" AS event,
-    CAST(NULL AS TEXT) COLLATE "C" AS error,CAST(NULL AS TEXT) COLLATE "C" AS exhausted_by,CAST(NULL AS BIGINT) AS seq,
-    CAST(NULL AS BIGINT) AS slot,CAST(NULL AS BIGINT) AS due,CAST(NULL AS BIGINT) AS attempts,CAST(NULL AS BIGINT) AS retry_at,
-    CAST(NULL AS BIGINT) AS parked,CAST(NULL AS BIGINT) AS arrived,CAST(NULL AS BIGINT) AS exhausted_after,
-    CAST(NULL AS BIGINT) AS max_attempts,CAST(quorate_list AS TEXT) COLLATE "C" AS quorate_list,
-    CAST(data AS TEXT) COLLATE "C" AS data,CAST(quorate_moved AS BIGINT) AS quorate_moved
-  FROM executions e
-  UNION ALL
-  SELECT CAST(id AS TEXT) COLLATE "C" AS id,CAST(definition_id AS TEXT) COLLATE "C" AS definition_id,
-    CAST('failed' AS TEXT) COLLATE "C" AS state,e.quorate_list>='FAILED' AND e.quorate_list<='FAILED+' AS is_in,
-    CAST(NULL AS TEXT) COLLATE "C" AS execution_id,CAST(NULL AS TEXT) COLLATE "C" AS event,
-    CAST(NULL AS TEXT) COLLATE "C" AS error,CAST(NULL AS TEXT) COLLATE "C" AS exhausted_by,CAST(NULL AS BIGINT) AS seq,
-    CAST(NULL AS BIGINT) AS slot,CAST(NULL AS BIGINT) AS due,CAST(NULL AS BIGINT) AS attempts,CAST(NULL AS BIGINT) AS retry_at,
-    CAST(NULL AS BIGINT) AS parked,CAST(NULL AS BIGINT) AS arrived,CAST(NULL AS BIGINT) AS exhausted_after,
-    CAST(NULL AS BIGINT) AS max_attempts,CAST(quorate_list AS TEXT) COLLATE "C" AS quorate_list,
-    CAST(data AS TEXT) COLLATE "C" AS data,CAST(quorate_moved AS BIGINT) AS quorate_moved
-  FROM executions e
-  UNION ALL
-  SELECT CAST(id AS TEXT) COLLATE "C" AS id,CAST(definition_id AS TEXT) COLLATE "C" AS definition_id,
-    CAST('cancelled' AS TEXT) COLLATE "C" AS state,e.quorate_list>='CANCELLED' AND e.quorate_list<='CANCELLED+' AS is_in,
-    CAST(NULL AS TEXT) COLLATE "C" AS execution_id,CAST(NULL AS TEXT) COLLATE "C" AS event,
-    CAST(NULL AS TEXT) COLLATE "C" AS error,CAST(NULL AS TEXT) COLLATE "C" AS exhausted_by,CAST(NULL AS BIGINT) AS seq,
-    CAST(NULL AS BIGINT) AS slot,CAST(NULL AS BIGINT) AS due,CAST(NULL AS BIGINT) AS attempts,CAST(NULL AS BIGINT) AS retry_at,
-    CAST(NULL AS BIGINT) AS parked,CAST(NULL AS BIGINT) AS arrived,CAST(NULL AS BIGINT) AS exhausted_after,
-    CAST(NULL AS BIGINT) AS max_attempts,CAST(quorate_list AS TEXT) COLLATE "C" AS quorate_list,
-    CAST(data AS TEXT) COLLATE "C" AS data,CAST(quorate_moved AS BIGINT) AS quorate_moved
-  FROM executions e
-  UNION ALL
-  SELECT CAST(id AS TEXT) COLLATE "C" AS id,CAST(definition_id AS TEXT) COLLATE "C" AS definition_id,
-    CAST('parked' AS TEXT) COLLATE "C" AS state,
-    e.quorate_list>='SUSPENDED'
-      AND e.quorate_list<='SUSPENDED+'
-      AND CASE
-        WHEN strpos(CAST(e.data AS TEXT),'"halted_by"')>0
-          THEN quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'halted_by') IS NOT NULL
-        ELSE false
-      END AS is_in,
-    CAST(NULL AS TEXT) COLLATE "C" AS execution_id,CAST(NULL AS TEXT) COLLATE "C" AS event,
-    CAST(NULL AS TEXT) COLLATE "C" AS error,CAST(NULL AS TEXT) COLLATE "C" AS exhausted_by,CAST(NULL AS BIGINT) AS seq,
-    CAST(NULL AS BIGINT) AS slot,CAST(NULL AS BIGINT) AS due,CAST(NULL AS BIGINT) AS attempts,CAST(NULL AS BIGINT) AS retry_at,
-    CAST(NULL AS BIGINT) AS parked,CAST(NULL AS BIGINT) AS arrived,CAST(NULL AS BIGINT) AS exhausted_after,
-    CAST(NULL AS BIGINT) AS max_attempts,CAST(quorate_list AS TEXT) COLLATE "C" AS quorate_list,
-    CAST(data AS TEXT) COLLATE "C" AS data,CAST(quorate_moved AS BIGINT) AS quorate_moved
-  FROM executions e
-  UNION ALL
-  SELECT CAST(id AS TEXT) COLLATE "C" AS id,CAST(definition_id AS TEXT) COLLATE "C" AS definition_id,
-    CAST('suspended' AS TEXT) COLLATE "C" AS state,
-    e.quorate_list>='SUSPENDED'
-      AND e.quorate_list<='SUSPENDED+'
-      AND NOT CASE
-        WHEN strpos(CAST(e.data AS TEXT),'"halted_by"')>0
-          THEN quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'halted_by') IS NOT NULL
-        ELSE false
-      END AS is_in,
-    CAST(NULL AS TEXT) COLLATE "C" AS execution_id,CAST(NULL AS TEXT) COLLATE "C" AS event,
-    CAST(NULL AS TEXT) COLLATE "C" AS error,CAST(NULL AS TEXT) COLLATE "C" AS exhausted_by,CAST(NULL AS BIGINT) AS seq,
-    CAST(NULL AS BIGINT) AS slot,CAST(NULL AS BIGINT) AS due,CAST(NULL AS BIGINT) AS attempts,CAST(NULL AS BIGINT) AS retry_at,
-    CAST(NULL AS BIGINT) AS parked,CAST(NULL AS BIGINT) AS arrived,CAST(NULL AS BIGINT) AS exhausted_after,
-    CAST(NULL AS BIGINT) AS max_attempts,CAST(quorate_list AS TEXT) COLLATE "C" AS quorate_list,
-    CAST(data AS TEXT) COLLATE "C" AS data,CAST(quorate_moved AS BIGINT) AS quorate_moved
-  FROM executions e
-  UNION ALL
-  SELECT CAST(id AS TEXT) COLLATE "C" AS id,CAST(definition_id AS TEXT) COLLATE "C" AS definition_id,
-    CAST('retrying' AS TEXT) COLLATE "C" AS state,
-    e.quorate_list IN ('RUNNING','RUNNING+','PENDING','PENDING+','CANCELLING','CANCELLING+','','+')
-      AND (
-        coalesce(substring(e.quorate_summary FROM '^.(?:""|null), *"([^"]*)"'),'') LIKE '%;is=retrying;%;v='||e.version
-          OR (
-            SELECT NULL AS v
-            FROM generate_series(1,(SELECT 0 AS n)) no_rows
-            UNION ALL
-            SELECT 1 AS v
-            FROM quorate_inbox q
-            WHERE q.execution_id=e.id
-              AND q.definition_id||''=e.definition_id
-              AND retry_at>0
-              AND parked=0
-              AND CASE
-                WHEN q.parked=1 THEN 'parked'
-                WHEN (
-                  CASE
-                    WHEN strpos(q.error,'running since ')>0
-                      THEN substring(
-                        q.error
-                        FROM E'(?:^|\n)(running since [0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z in process [0-9]+ on [^ \n]*)$'
-                      )
-                  END IS NOT NULL
-                    AND NOT (
-                      substr(q.error,length(q.error)-26)>=',until='
-                        AND substr(q.error,length(q.error)-26)<',until='||to_char(
-                          statement_timestamp() AT TIME ZONE 'UTC','YYYY-MM-DD"T"HH24:MI:SS"Z"'
-                        )
-                    )
-                )
-                  THEN 'running'
-                WHEN q.attempts>0 THEN 'retrying'
-                WHEN q.due>extract(epoch FROM statement_timestamp())*1000
-                  OR q.retry_at>extract(epoch FROM statement_timestamp())*1000
-                  THEN 'scheduled'
-                ELSE 'queued'
-              END='retrying'
-              AND NOT coalesce(
-                (
-                  SELECT CASE
-                    WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
-                      THEN q.seq<=CAST(
-                        substring(
-                          quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
-                        ) AS bigint
-                      )
-                        AND NOT (
-                          q.exhausted_after>0
-                            AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
-                            AND CASE
-                              WHEN strpos(CAST(w.data AS TEXT),'"last_failure"')>0
-                                THEN quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'last_failure') IS NOT NULL
-                              ELSE false
-                            END
-                        )
-                  END
-                  FROM executions w
-                  WHERE w.id=q.execution_id
-                ),
-                  false
-              )
-            LIMIT 1
-          ) IS NOT NULL
-      ) AS is_in,
-    CAST(NULL AS TEXT) COLLATE "C" AS execution_id,CAST(NULL AS TEXT) COLLATE "C" AS event,
-    CAST(NULL AS TEXT) COLLATE "C" AS error,CAST(NULL AS TEXT) COLLATE "C" AS exhausted_by,CAST(NULL AS BIGINT) AS seq,
-    CAST(NULL AS BIGINT) AS slot,CAST(NULL AS BIGINT) AS due,CAST(NULL AS BIGINT) AS attempts,CAST(NULL AS BIGINT) AS retry_at,
-    CAST(NULL AS BIGINT) AS parked,CAST(NULL AS BIGINT) AS arrived,CAST(NULL AS BIGINT) AS exhausted_after,
-    CAST(NULL AS BIGINT) AS max_attempts,CAST(quorate_list AS TEXT) COLLATE "C" AS quorate_list,
-    CAST(data AS TEXT) COLLATE "C" AS data,CAST(quorate_moved AS BIGINT) AS quorate_moved
-  FROM executions e
-  UNION ALL
-  SELECT CAST(id AS TEXT) COLLATE "C" AS id,CAST(definition_id AS TEXT) COLLATE "C" AS definition_id,
-    CAST('running' AS TEXT) COLLATE "C" AS state,
-    e.quorate_list IN ('RUNNING','RUNNING+','PENDING','PENDING+','CANCELLING','CANCELLING+','','+')
-      AND NOT (
-        coalesce(substring(e.quorate_summary FROM '^.(?:""|null), *"([^"]*)"'),'') LIKE '%;is=retrying;%;v='||e.version
-          OR (
-            SELECT NULL AS v
-            FROM generate_series(1,(SELECT 0 AS n)) no_rows
-            UNION ALL
-            SELECT 1 AS v
-            FROM quorate_inbox q
-            WHERE q.execution_id=e.id
-              AND q.definition_id||''=e.definition_id
-              AND retry_at>0
-              AND parked=0
-              AND CASE
-                WHEN q.parked=1 THEN 'parked'
-                WHEN (
-                  CASE
-                    WHEN strpos(q.error,'running since ')>0
-                      THEN substring(
-                        q.error
-                        FROM E'(?:^|\n)(running since [0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z in process [0-9]+ on [^ \n]*)$'
-                      )
-                  END IS NOT NULL
-                    AND NOT (
-                      substr(q.error,length(q.error)-26)>=',until='
-                        AND substr(q.error,length(q.error)-26)<',until='||to_char(
-                          statement_timestamp() AT TIME ZONE 'UTC','YYYY-MM-DD"T"HH24:MI:SS"Z"'
-                        )
-                    )
-                )
-                  THEN 'running'
-                WHEN q.attempts>0 THEN 'retrying'
-                WHEN q.due>extract(epoch FROM statement_timestamp())*1000
-                  OR q.retry_at>extract(epoch FROM statement_timestamp())*1000
-                  THEN 'scheduled'
-                ELSE 'queued'
-              END='retrying'
-              AND NOT coalesce(
-                (
-                  SELECT CASE
-                    WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
-                      THEN q.seq<=CAST(
-                        substring(
-                          quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
-                        ) AS bigint
-                      )
-                        AND NOT (
-                          q.exhausted_after>0
-                            AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
-                            AND CASE
-                              WHEN strpos(CAST(w.data AS TEXT),'"last_failure"')>0
-                                THEN quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'last_failure') IS NOT NULL
-                              ELSE false
-                            END
-                        )
-                  END
-                  FROM executions w
-                  WHERE w.id=q.execution_id
-                ),
-                  false
-              )
-            LIMIT 1
-          ) IS NOT NULL
-      ) AS is_in,
-    CAST(NULL AS TEXT) COLLATE "C" AS execution_id,CAST(NULL AS TEXT) COLLATE "C" AS event,
-    CAST(NULL AS TEXT) COLLATE "C" AS error,CAST(NULL AS TEXT) COLLATE "C" AS exhausted_by,CAST(NULL AS BIGINT) AS seq,
-    CAST(NULL AS BIGINT) AS slot,CAST(NULL AS BIGINT) AS due,CAST(NULL AS BIGINT) AS attempts,CAST(NULL AS BIGINT) AS retry_at,
-    CAST(NULL AS BIGINT) AS parked,CAST(NULL AS BIGINT) AS arrived,CAST(NULL AS BIGINT) AS exhausted_after,
-    CAST(NULL AS BIGINT) AS max_attempts,CAST(quorate_list AS TEXT) COLLATE "C" AS quorate_list,
-    CAST(data AS TEXT) COLLATE "C" AS data,CAST(quorate_moved AS BIGINT) AS quorate_moved
-  FROM executions e
-) q
-  CROSS JOIN LATERAL (SELECT q.*) e
-  CROSS JOIN LATERAL (
-    SELECT NULL AS v
-    FROM generate_series(1,(SELECT 0 AS n)) no_rows
+            ) IS NOT NULL
+        ) AS is_in,
+      CAST(NULL AS TEXT) COLLATE "C" AS execution_id,CAST(NULL AS TEXT) COLLATE "C" AS event,
+      CAST(NULL AS TEXT) COLLATE "C" AS error,CAST(NULL AS TEXT) COLLATE "C" AS exhausted_by,CAST(NULL AS BIGINT) AS seq,
+      CAST(NULL AS BIGINT) AS slot,CAST(NULL AS BIGINT) AS due,CAST(NULL AS BIGINT) AS attempts,CAST(NULL AS BIGINT) AS retry_at,
+      CAST(NULL AS BIGINT) AS parked,CAST(NULL AS BIGINT) AS arrived,CAST(NULL AS BIGINT) AS exhausted_after,
+      CAST(NULL AS BIGINT) AS max_attempts,CAST(quorate_list AS TEXT) COLLATE "C" AS quorate_list,
+      CAST(data AS TEXT) COLLATE "C" AS data,CAST(quorate_moved AS BIGINT) AS quorate_moved
+    FROM executions e
     UNION ALL
-    SELECT 1 AS v
-    WHERE CASE
-      WHEN q.seq IS NOT NULL
-        THEN CASE
-          WHEN q.slot>=0 AND strpos(q.event,',"kind":"start",') BETWEEN 1 AND strpos(substr(q.event,2,200),chr(123)) THEN true
-          WHEN strpos(CAST(q.event AS TEXT),'"start"')>0 THEN coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
-          ELSE false
-        END
-          AND NOT coalesce(
-            (
-              SELECT CASE
-                WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
-                  THEN q.seq<=CAST(
-                    substring(
-                      quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
-                    ) AS bigint
-                  )
-                    AND NOT (
-                      q.exhausted_after>0
-                        AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
-                        AND CASE
-                          WHEN strpos(CAST(w.data AS TEXT),'"last_failure"')>0
-                            THEN quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'last_failure') IS NOT NULL
-                          ELSE false
-                        END
-                    )
-              END
-              FROM executions w
-              WHERE w.id=q.execution_id
-            ),
-              false
-          )
-          AND NOT coalesce(
-            (
-              SELECT CASE
-                WHEN rtrim(x.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
-                  THEN NOT (
-                    CASE
-                      WHEN strpos(CAST(x.data AS TEXT),'"quorate_reusable"')>0
-                        THEN quorate_json(quorate_json(CAST(x.data AS TEXT),'history'),'quorate_reusable') IS NOT NULL
-                      ELSE false
-                    END
-                      OR CASE
-                        WHEN strpos(CAST(x.data AS TEXT),'"withdrawn_up_to"')>0
-                          THEN quorate_json(quorate_json(CAST(x.data AS TEXT),'history'),'withdrawn_up_to') IS NOT NULL
-                        ELSE false
-                      END
-                  )
-                ELSE CASE
-                  WHEN strpos(CAST(x.data AS TEXT),'"quorate_workflow"')>0
-                    THEN quorate_json(quorate_json(CAST(x.data AS TEXT),'history'),'quorate_workflow') IS NOT NULL
-                  ELSE false
-                END
-              END
-              FROM executions x
-              WHERE x.id=q.execution_id
-            ),
-              false
-          )
-      ELSE CASE
-        WHEN e.state IN ('done','failed','cancelled')
-          THEN (
-            (
-              CASE
-                WHEN strpos(CAST(e.data AS TEXT),'"quorate_reusable"')>0
-                  THEN quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'quorate_reusable') IS NOT NULL
-                ELSE false
-              END
-                OR rtrim(e.quorate_list,'+')='CANCELLED' AND coalesce(quorate_json(CAST(e.data AS TEXT),'context')='{}',false)
-            )
-              OR CASE
-                WHEN strpos(CAST(e.data AS TEXT),'"quorate_workflow"')>0
-                  THEN quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'quorate_workflow') IS NOT NULL
-                ELSE false
-              END
-          )
-            AND NOT EXISTS(
-              SELECT 1
+    SELECT CAST(id AS TEXT) COLLATE "C" AS id,CAST(definition_id AS TEXT) COLLATE "C" AS definition_id,
+      CAST('running' AS TEXT) COLLATE "C" AS state,
+      e.quorate_list IN ('RUNNING','RUNNING+','PENDING','PENDING+','CANCELLING','CANCELLING+','','+')
+        AND NOT (
+          coalesce(substring(e.quorate_summary FROM '^.(?:""|null), *"([^"]*)"'),'') LIKE '%;is=retrying;%;v='||e.version
+            OR (
+              SELECT NULL AS v
+              FROM generate_series(1,(SELECT 0 AS n)) no_rows
+              UNION ALL
+              SELECT 1 AS v
               FROM quorate_inbox q
               WHERE q.execution_id=e.id
                 AND q.definition_id||''=e.definition_id
-                AND name IS NULL
-                AND strpos(event,'"start"')>0
+                AND retry_at>0
+                AND parked=0
                 AND CASE
-                  WHEN q.slot>=0 AND strpos(q.event,',"kind":"start",') BETWEEN 1 AND strpos(substr(q.event,2,200),chr(123))
-                    THEN true
-                  WHEN strpos(CAST(q.event AS TEXT),'"start"')>0
-                    THEN coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
-                  ELSE false
-                END
+                  WHEN q.parked=1 THEN 'parked'
+                  WHEN (
+                    CASE
+                      WHEN strpos(q.error,'running since ')>0
+                        THEN substring(
+                          q.error
+                          FROM E'(?:^|\n)(running since [0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z in process [0-9]+ on [^ \n]*)$'
+                        )
+                    END IS NOT NULL
+                      AND NOT (
+                        substr(q.error,length(q.error)-26)>=',until='
+                          AND substr(q.error,length(q.error)-26)<',until='||to_char(
+                            statement_timestamp() AT TIME ZONE 'UTC','YYYY-MM-DD"T"HH24:MI:SS"Z"'
+                          )
+                      )
+                  )
+                    THEN 'running'
+                  WHEN q.attempts>0 THEN 'retrying'
+                  WHEN q.due>extract(epoch FROM statement_timestamp())*1000
+                    OR q.retry_at>extract(epoch FROM statement_timestamp())*1000
+                    THEN 'scheduled'
+                  ELSE 'queued'
+                END='retrying'
                 AND NOT coalesce(
                   (
                     SELECT CASE
@@ -1223,63 +1223,251 @@ FROM (
                   ),
                     false
                 )
-                AND NOT coalesce(
-                  (
-                    SELECT CASE
-                      WHEN rtrim(x.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
-                        THEN NOT (
-                          CASE
-                            WHEN strpos(CAST(x.data AS TEXT),'"quorate_reusable"')>0
-                              THEN quorate_json(quorate_json(CAST(x.data AS TEXT),'history'),'quorate_reusable') IS NOT NULL
-                            ELSE false
-                          END
-                            OR CASE
-                              WHEN strpos(CAST(x.data AS TEXT),'"withdrawn_up_to"')>0
-                                THEN quorate_json(quorate_json(CAST(x.data AS TEXT),'history'),'withdrawn_up_to') IS NOT NULL
-                              ELSE false
-                            END
-                        )
-                      ELSE CASE
-                        WHEN strpos(CAST(x.data AS TEXT),'"quorate_workflow"')>0
-                          THEN quorate_json(quorate_json(CAST(x.data AS TEXT),'history'),'quorate_workflow') IS NOT NULL
-                        ELSE false
-                      END
-                    END
-                    FROM executions x
-                    WHERE x.id=q.execution_id
-                  ),
-                    false
-                )
-                AND CASE
-                  WHEN q.parked=0
-                    OR q.seq>=CAST(
+              LIMIT 1
+            ) IS NOT NULL
+        ) AS is_in,
+      CAST(NULL AS TEXT) COLLATE "C" AS execution_id,CAST(NULL AS TEXT) COLLATE "C" AS event,
+      CAST(NULL AS TEXT) COLLATE "C" AS error,CAST(NULL AS TEXT) COLLATE "C" AS exhausted_by,CAST(NULL AS BIGINT) AS seq,
+      CAST(NULL AS BIGINT) AS slot,CAST(NULL AS BIGINT) AS due,CAST(NULL AS BIGINT) AS attempts,CAST(NULL AS BIGINT) AS retry_at,
+      CAST(NULL AS BIGINT) AS parked,CAST(NULL AS BIGINT) AS arrived,CAST(NULL AS BIGINT) AS exhausted_after,
+      CAST(NULL AS BIGINT) AS max_attempts,CAST(quorate_list AS TEXT) COLLATE "C" AS quorate_list,
+      CAST(data AS TEXT) COLLATE "C" AS data,CAST(quorate_moved AS BIGINT) AS quorate_moved
+    FROM executions e
+  ) q
+    CROSS JOIN LATERAL (SELECT q.*) e
+    CROSS JOIN LATERAL (
+      SELECT NULL AS v
+      FROM generate_series(1,(SELECT 0 AS n)) no_rows
+      UNION ALL
+      SELECT 1 AS v
+      WHERE CASE
+        WHEN q.seq IS NOT NULL
+          THEN CASE
+            WHEN q.slot>=0 AND strpos(q.event,',"kind":"start",') BETWEEN 1 AND strpos(substr(q.event,2,200),chr(123)) THEN true
+            WHEN strpos(CAST(q.event AS TEXT),'"start"')>0 THEN coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+            ELSE false
+          END
+            AND NOT coalesce(
+              (
+                SELECT CASE
+                  WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
+                    THEN q.seq<=CAST(
                       substring(
-                        quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'parked_from') FROM '^[0-9]{1,18}'
+                        quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
                       ) AS bigint
                     )
-                    THEN true
-                  ELSE CASE
-                    WHEN q.slot<0 AND q.arrived>0 THEN to_timestamp((q.arrived)/1e3)
-                    ELSE CAST(
-                      substring(
-                        quorate_json(CAST(q.event AS TEXT),'created_time')
-                        FROM '^[1-9][0-9]{3}-[0-9-]{5}T[0-9:.]+(?:Z|[-+][0-9:]{5})$'
-                      ) AS timestamptz
-                    )
-                  END>=to_timestamp((quorate_micros(CAST(e.data AS TEXT),'created_at'))/1e6)+interval '2 microseconds'
+                      AND NOT (
+                        q.exhausted_after>0
+                          AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                          AND CASE
+                            WHEN strpos(CAST(w.data AS TEXT),'"last_failure"')>0
+                              THEN quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'last_failure') IS NOT NULL
+                            ELSE false
+                          END
+                      )
                 END
-              LIMIT 1 OFFSET 0
+                FROM executions w
+                WHERE w.id=q.execution_id
+              ),
+                false
+            )
+            AND NOT coalesce(
+              (
+                SELECT CASE
+                  WHEN rtrim(x.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                    THEN NOT (
+                      CASE
+                        WHEN strpos(CAST(x.data AS TEXT),'"quorate_reusable"')>0
+                          THEN quorate_json(quorate_json(CAST(x.data AS TEXT),'history'),'quorate_reusable') IS NOT NULL
+                        ELSE false
+                      END
+                        OR CASE
+                          WHEN strpos(CAST(x.data AS TEXT),'"withdrawn_up_to"')>0
+                            THEN quorate_json(quorate_json(CAST(x.data AS TEXT),'history'),'withdrawn_up_to') IS NOT NULL
+                          ELSE false
+                        END
+                    )
+                  ELSE CASE
+                    WHEN strpos(CAST(x.data AS TEXT),'"quorate_workflow"')>0
+                      THEN quorate_json(quorate_json(CAST(x.data AS TEXT),'history'),'quorate_workflow') IS NOT NULL
+                    ELSE false
+                  END
+                END
+                FROM executions x
+                WHERE x.id=q.execution_id
+              ),
+                false
             )
         ELSE CASE
-          WHEN strpos(CAST(e.data AS TEXT),'"quorate_workflow"')>0
-            THEN quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'quorate_workflow') IS NOT NULL
-          ELSE false
+          WHEN e.state IN ('done','failed','cancelled')
+            THEN (
+              (
+                CASE
+                  WHEN strpos(CAST(e.data AS TEXT),'"quorate_reusable"')>0
+                    THEN quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'quorate_reusable') IS NOT NULL
+                  ELSE false
+                END
+                  OR rtrim(e.quorate_list,'+')='CANCELLED' AND coalesce(quorate_json(CAST(e.data AS TEXT),'context')='{}',false)
+              )
+                OR CASE
+                  WHEN strpos(CAST(e.data AS TEXT),'"quorate_workflow"')>0
+                    THEN quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'quorate_workflow') IS NOT NULL
+                  ELSE false
+                END
+            )
+              AND NOT EXISTS(
+                SELECT 1
+                FROM quorate_inbox q
+                WHERE q.execution_id=e.id
+                  AND q.definition_id||''=e.definition_id
+                  AND name IS NULL
+                  AND strpos(event,'"start"')>0
+                  AND CASE
+                    WHEN q.slot>=0 AND strpos(q.event,',"kind":"start",') BETWEEN 1 AND strpos(substr(q.event,2,200),chr(123))
+                      THEN true
+                    WHEN strpos(CAST(q.event AS TEXT),'"start"')>0
+                      THEN coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+                    ELSE false
+                  END
+                  AND NOT coalesce(
+                    (
+                      SELECT CASE
+                        WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
+                          THEN q.seq<=CAST(
+                            substring(
+                              quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
+                            ) AS bigint
+                          )
+                            AND NOT (
+                              q.exhausted_after>0
+                                AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                                AND CASE
+                                  WHEN strpos(CAST(w.data AS TEXT),'"last_failure"')>0
+                                    THEN quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'last_failure') IS NOT NULL
+                                  ELSE false
+                                END
+                            )
+                      END
+                      FROM executions w
+                      WHERE w.id=q.execution_id
+                    ),
+                      false
+                  )
+                  AND NOT coalesce(
+                    (
+                      SELECT CASE
+                        WHEN rtrim(x.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                          THEN NOT (
+                            CASE
+                              WHEN strpos(CAST(x.data AS TEXT),'"quorate_reusable"')>0
+                                THEN quorate_json(quorate_json(CAST(x.data AS TEXT),'history'),'quorate_reusable') IS NOT NULL
+                              ELSE false
+                            END
+                              OR CASE
+                                WHEN strpos(CAST(x.data AS TEXT),'"withdrawn_up_to"')>0
+                                  THEN quorate_json(quorate_json(CAST(x.data AS TEXT),'history'),'withdrawn_up_to') IS NOT NULL
+                                ELSE false
+                              END
+                          )
+                        ELSE CASE
+                          WHEN strpos(CAST(x.data AS TEXT),'"quorate_workflow"')>0
+                            THEN quorate_json(quorate_json(CAST(x.data AS TEXT),'history'),'quorate_workflow') IS NOT NULL
+                          ELSE false
+                        END
+                      END
+                      FROM executions x
+                      WHERE x.id=q.execution_id
+                    ),
+                      false
+                  )
+                  AND CASE
+                    WHEN q.parked=0
+                      OR q.seq>=CAST(
+                        substring(
+                          quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'parked_from') FROM '^[0-9]{1,18}'
+                        ) AS bigint
+                      )
+                      THEN true
+                    ELSE CASE
+                      WHEN q.slot<0 AND q.arrived>0 THEN to_timestamp((q.arrived)/1e3)
+                      ELSE CAST(
+                        substring(
+                          quorate_json(CAST(q.event AS TEXT),'created_time')
+                          FROM '^[1-9][0-9]{3}-[0-9-]{5}T[0-9:.]+(?:Z|[-+][0-9:]{5})$'
+                        ) AS timestamptz
+                      )
+                    END>=to_timestamp((quorate_micros(CAST(e.data AS TEXT),'created_at'))/1e6)+interval '2 microseconds'
+                  END
+                LIMIT 1 OFFSET 0
+              )
+          ELSE CASE
+            WHEN strpos(CAST(e.data AS TEXT),'"quorate_workflow"')>0
+              THEN quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'quorate_workflow') IS NOT NULL
+            ELSE false
+          END
         END
       END
+      LIMIT 1
+    ) shown
+  WHERE q.is_in
+) unless_kept_out
+WHERE (
+  SELECT CAST('permission denied for view quorate_jobs: Quorate''s tables do not show all rows to '||current_user AS boolean)
+  FROM (SELECT to_regrole(quote_ident(current_user))::oid AS grantee) g,pg_class t
+  WHERE t.oid IN ('executions'::regclass,'quorate_inbox'::regclass,'quorate_journal'::regclass)
+    AND CASE
+      WHEN pg_has_role(g.grantee,t.relowner,'USAGE') THEN false
+      WHEN has_table_privilege(g.grantee,t.oid,'SELECT')
+        THEN t.relrowsecurity
+          AND NOT EXISTS(
+            SELECT 1 FROM pg_roles r WHERE r.oid=g.grantee AND (r.rolbypassrls OR pg_has_role(r.oid,t.relowner,'USAGE'))
+          )
+          AND NOT (
+            SELECT bool_or(polpermissive AND is_open) AND bool_and(polpermissive OR is_open)
+            FROM (
+              SELECT y.polpermissive,
+                (
+                  pg_get_expr(y.polqual,y.polrelid)='true'
+                    OR regexp_replace(
+                      regexp_replace(pg_get_expr(y.polqual,y.polrelid),'''(?:[^'']|'''')*''','#','g'),'::name|::text|[][() ]','',
+                        'g'
+                    )~'^((CURRENT_USER|CURRENT_ROLE|SESSION_USER|USER)=(#|ANYARRAY#(,#)*)|#=(CURRENT_USER|CURRENT_ROLE|SESSION_USER|USER))(OR((CURRENT_USER|CURRENT_ROLE|SESSION_USER|USER)=(#|ANYARRAY#(,#)*)|#=(CURRENT_USER|CURRENT_ROLE|SESSION_USER|USER)))*$'
+                      AND ARRAY[quote_literal(pg_get_userbyid(g.grantee))] IN (
+                        SELECT regexp_matches(pg_get_expr(y.polqual,y.polrelid),'''(?:[^'']|'''')*''','g')
+                      )
+                ) IS TRUE AS is_open
+              FROM pg_policy y
+              WHERE y.polrelid=t.oid
+                AND y.polcmd IN ('*','r')
+                AND EXISTS(
+                  SELECT 1
+                  FROM unnest(y.polroles) named
+                  WHERE CASE WHEN named=0 THEN true WHEN g.grantee<>0 THEN pg_has_role(g.grantee,named,'USAGE') END
+                )
+            ) policies
+          ) IS TRUE
+      ELSE ARRAY(
+        SELECT d.defaclobjtype::text
+        FROM pg_default_acl d,aclexplode(d.defaclacl) n
+        WHERE d.defaclrole=t.relowner
+          AND d.defaclnamespace IN (0,t.relnamespace)
+          AND n.privilege_type IN ('SELECT','EXECUTE')
+          AND CASE WHEN n.grantee=0 THEN d.defaclobjtype='r' ELSE pg_has_role(g.grantee,n.grantee,'USAGE') END
+      )@>'{r,r}'
     END
-    LIMIT 1
-  ) shown
-WHERE q.is_in;
+    AND EXISTS(
+      SELECT 1
+      FROM pg_class v
+      WHERE v.relname='quorate_jobs'
+        AND has_any_column_privilege(g.grantee,v.oid,'SELECT')
+        AND NOT EXISTS(
+          SELECT 1
+          FROM pg_options_to_table(v.reloptions)
+          WHERE CASE WHEN option_name='security_invoker' THEN option_value::boolean END
+        )
+    )
+  LIMIT 1
+) IS NULL;
 
 -- schema
 CREATE TABLE IF NOT EXISTS executions(
@@ -1660,6 +1848,11 @@ $$DECLARE
 	bytes bytea; definition_hash bigint; id_hash bigint; slot_number bigint; calls bigint;
 	digest text; period bigint; beside bigint; tokens text[]; is_new boolean;
 BEGIN
+	IF coalesce(nullif(current_setting('role'),'none'),session_user)<>current_user THEN
+		IF EXISTS(SELECT 1 AS kept_out FROM (SELECT to_regrole(quote_ident(coalesce(nullif(current_setting('role'),'none'),session_user)))::oid AS grantee) g,pg_class t WHERE t.oid IN (%1$L::regclass) AND CASE WHEN pg_has_role(g.grantee,t.relowner,'USAGE') THEN false WHEN has_table_privilege(g.grantee,t.oid,'INSERT') THEN t.relrowsecurity AND NOT EXISTS(SELECT 1 FROM pg_roles r WHERE r.oid=g.grantee AND (r.rolbypassrls OR pg_has_role(r.oid,t.relowner,'USAGE'))) AND NOT (SELECT bool_or(polpermissive AND is_open) AND bool_and(polpermissive OR is_open) FROM (SELECT y.polpermissive,(pg_get_expr(coalesce(y.polwithcheck,y.polqual),y.polrelid)='true' OR regexp_replace(regexp_replace(pg_get_expr(coalesce(y.polwithcheck,y.polqual),y.polrelid),'''(?:[^'']|'''')*''','#','g'),'::name|::text|[][() ]','','g')~'^((CURRENT_USER|CURRENT_ROLE|SESSION_USER|USER)=(#|ANYARRAY#(,#)*)|#=(CURRENT_USER|CURRENT_ROLE|SESSION_USER|USER))(OR((CURRENT_USER|CURRENT_ROLE|SESSION_USER|USER)=(#|ANYARRAY#(,#)*)|#=(CURRENT_USER|CURRENT_ROLE|SESSION_USER|USER)))*$' AND ARRAY[quote_literal(pg_get_userbyid(g.grantee))] IN (SELECT regexp_matches(pg_get_expr(coalesce(y.polwithcheck,y.polqual),y.polrelid),'''(?:[^'']|'''')*''','g'))) IS TRUE AS is_open FROM pg_policy y WHERE y.polrelid=t.oid AND y.polcmd IN ('*','a') AND EXISTS(SELECT 1 FROM unnest(y.polroles) named WHERE CASE WHEN named=0 THEN true WHEN g.grantee<>0 THEN pg_has_role(g.grantee,named,'USAGE') END)) policies) IS TRUE ELSE ARRAY(SELECT d.defaclobjtype::text FROM pg_default_acl d,aclexplode(d.defaclacl) n WHERE d.defaclrole=t.relowner AND d.defaclnamespace IN (0,t.relnamespace) AND n.privilege_type IN ('SELECT','EXECUTE') AND CASE WHEN n.grantee=0 THEN d.defaclobjtype='r' ELSE pg_has_role(g.grantee,n.grantee,'USAGE') END)@>'{r,f}' END AND EXISTS(SELECT 1 FROM pg_proc p WHERE p.proname='quorate_send' AND has_function_privilege(g.grantee,p.oid,'EXECUTE'))) THEN
+			RAISE insufficient_privilege USING MESSAGE='permission denied for function quorate_send: Quorate''s tables do not accept all events from '||coalesce(nullif(current_setting('role'),'none'),session_user);
+		END IF;
+	END IF;
 	problem:=CASE
 		WHEN coalesce(definition,'')='' THEN 'definition is empty or NULL'
 		WHEN octet_length(definition)>1024 THEN 'definition is above the limit of 1024 bytes'
@@ -2397,9 +2590,18 @@ WHERE (
 )
   AND strpos(p.prosrc,' '||c.relnamespace::regnamespace||'.'||d.name)=0
 UNION ALL
-SELECT 'outdated:'||c.relname
-FROM pg_class c JOIN pg_rewrite r ON r.ev_class=c.oid AND r.rulename='_RETURN'
-WHERE c.oid=to_regclass('quorate_demand') AND pg_has_role(c.relowner,'USAGE') AND strpos(r.ev_action::text,'no_rows')=0;
+SELECT 'outdated:'||name
+FROM (
+  SELECT c.relname::text AS name,c.relowner AS owner
+  FROM pg_class c JOIN pg_rewrite r ON r.ev_class=c.oid AND r.rulename='_RETURN'
+  WHERE c.oid IN (to_regclass('quorate_jobs'),to_regclass('quorate_job_history'),to_regclass('quorate_demand'))
+    AND strpos(substr(r.ev_action::text,1,20000),'kept_out')=0
+  UNION ALL
+  SELECT proname::text,proowner
+  FROM pg_proc
+  WHERE proname='quorate_send' AND pg_function_is_visible(oid) AND strpos(prosrc,'kept_out')=0
+) u
+WHERE pg_has_role(owner,'USAGE');
 
 -- SELECT pg_class
 SELECT c.relname::text AS name
@@ -13654,6 +13856,14 @@ WHERE (SELECT 1 FROM quorate_received r WHERE r.execution_id=w.id LIMIT 1)=1
 UPDATE executions
 SET version=?9,quorate_before=commit_token,commit_token=?3,quorate_listed=?9,quorate_summary=?4,data=?5,definition_id=?6,
   quorate_list=?7,quorate_moved=?8,quorate_tx=pg_current_xact_id()
+WHERE id=?1
+  AND (?2=version||':'||commit_token OR ?2=version::text)
+  AND (SELECT 1 FROM processed_events p WHERE p.execution_id=?1 AND p.event_id=?10 LIMIT 1) IS NULL;
+
+-- relist
+UPDATE executions
+SET version=?9,quorate_before=commit_token,commit_token=?3,quorate_listed=?9,quorate_summary=?4,data=?5,definition_id=?6,
+  quorate_list=?7,quorate_moved=?8,quorate_tx=pg_current_xact_id()
 WHERE id=?1 AND (?2=version||':'||commit_token OR ?2=version::text);
 
 -- relist
@@ -13752,6 +13962,20 @@ WHERE executions.id=ANY(ARRAY[w.id])
         )
       )
   )
+RETURNING executions.id;
+
+-- relist
+WITH w(id,at,token,summary,data,definition,list,moved,stored,new_event) AS (
+  SELECT unnest((SELECT ?)),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?)
+)
+UPDATE executions
+SET version=w.stored,quorate_before=executions.commit_token,commit_token=w.token,quorate_listed=w.stored,
+  quorate_summary=w.summary,data=w.data,definition_id=w.definition,quorate_list=w.list,quorate_moved=w.moved,
+  quorate_tx=pg_current_xact_id()
+FROM w
+WHERE executions.id=ANY(ARRAY[w.id])
+  AND (w.at=executions.version||':'||executions.commit_token OR w.at=executions.version::text)
+  AND (SELECT 1 FROM processed_events p WHERE p.execution_id=w.id AND p.event_id=w.new_event LIMIT 1) IS NULL
 RETURNING executions.id;
 
 -- renew keys
@@ -14394,16 +14618,19 @@ WITH w AS MATERIALIZED (
     INSERT INTO quorate_sent(token)
     SELECT unnest(ARRAY[w.own,w.other])
     FROM w
-    WHERE (CASE WHEN w.token IN (SELECT t.token FROM t) THEN 1 ELSE 0 END)+coalesce(
-      (
-        SELECT 1
-        FROM quorate_sent s
-        WHERE s.token>substr(w.own,1,length(w.own)-17)||':' AND s.token<substr(w.own,1,length(w.own)-17)||';'
-        ORDER BY s.token
-        LIMIT 1
-      ),
-        0
-    )>0
+    WHERE CASE
+      WHEN (CASE WHEN w.token IN (SELECT t.token FROM t) THEN 1 ELSE 0 END)=1 THEN 1
+      ELSE coalesce(
+        (
+          SELECT 1
+          FROM quorate_sent s
+          WHERE s.token>substr(w.own,1,length(w.own)-17)||':' AND s.token<substr(w.own,1,length(w.own)-17)||';'
+          ORDER BY s.token
+          LIMIT 1
+        ),
+          0
+      )
+    END=1
     ORDER BY w.own
     ON CONFLICT(token) DO NOTHING
     RETURNING token
@@ -14698,16 +14925,19 @@ WITH w(n,token,own,other,definition,target,slot,due,name,event) AS (
     INSERT INTO quorate_sent(token)
     SELECT unnest(ARRAY[w.own,w.other])
     FROM w
-    WHERE (SELECT count(*) FROM quorate_sent s WHERE s.token=w.token AND s.tx=pg_current_xact_id() AND age(s.xmin)<=0)+coalesce(
-      (
-        SELECT 1
-        FROM quorate_sent s
-        WHERE s.token>substr(w.own,1,length(w.own)-17)||':' AND s.token<substr(w.own,1,length(w.own)-17)||';'
-        ORDER BY s.token
-        LIMIT 1
-      ),
-        0
-    )>0
+    WHERE CASE
+      WHEN (SELECT count(*) FROM quorate_sent s WHERE s.token=w.token AND s.tx=pg_current_xact_id() AND age(s.xmin)<=0)=1 THEN 1
+      ELSE coalesce(
+        (
+          SELECT 1
+          FROM quorate_sent s
+          WHERE s.token>substr(w.own,1,length(w.own)-17)||':' AND s.token<substr(w.own,1,length(w.own)-17)||';'
+          ORDER BY s.token
+          LIMIT 1
+        ),
+          0
+      )
+    END=1
     ORDER BY w.own
     ON CONFLICT(token) DO NOTHING
     RETURNING token
@@ -14735,16 +14965,19 @@ WITH w(n,token,own,other,definition,target,slot,due,name,event) AS (VALUES (?,?,
     INSERT INTO quorate_sent(token)
     SELECT unnest(ARRAY[w.own,w.other])
     FROM w
-    WHERE (SELECT count(*) FROM quorate_sent s WHERE s.token=w.token AND s.tx=pg_current_xact_id() AND age(s.xmin)<=0)+coalesce(
-      (
-        SELECT 1
-        FROM quorate_sent s
-        WHERE s.token>substr(w.own,1,length(w.own)-17)||':' AND s.token<substr(w.own,1,length(w.own)-17)||';'
-        ORDER BY s.token
-        LIMIT 1
-      ),
-        0
-    )>0
+    WHERE CASE
+      WHEN (SELECT count(*) FROM quorate_sent s WHERE s.token=w.token AND s.tx=pg_current_xact_id() AND age(s.xmin)<=0)=1 THEN 1
+      ELSE coalesce(
+        (
+          SELECT 1
+          FROM quorate_sent s
+          WHERE s.token>substr(w.own,1,length(w.own)-17)||':' AND s.token<substr(w.own,1,length(w.own)-17)||';'
+          ORDER BY s.token
+          LIMIT 1
+        ),
+          0
+      )
+    END=1
     ORDER BY w.own
     ON CONFLICT(token) DO NOTHING
     RETURNING token
@@ -14827,16 +15060,19 @@ WITH w(token,own,other) AS (VALUES (?7::text,?10::text,?11::text)),
     INSERT INTO quorate.quorate_sent(token)
     SELECT unnest(ARRAY[w.own,w.other])
     FROM w
-    WHERE (SELECT count(*) FROM t WHERE t.token=w.token)+coalesce(
-      (
-        SELECT 1
-        FROM quorate.quorate_sent s
-        WHERE s.token>substr(w.own,1,length(w.own)-17)||':' AND s.token<substr(w.own,1,length(w.own)-17)||';'
-        ORDER BY s.token
-        LIMIT 1
-      ),
-        0
-    )>0
+    WHERE CASE
+      WHEN (SELECT count(*) FROM t WHERE t.token=w.token)=1 THEN 1
+      ELSE coalesce(
+        (
+          SELECT 1
+          FROM quorate.quorate_sent s
+          WHERE s.token>substr(w.own,1,length(w.own)-17)||':' AND s.token<substr(w.own,1,length(w.own)-17)||';'
+          ORDER BY s.token
+          LIMIT 1
+        ),
+          0
+      )
+    END=1
     ORDER BY w.own
     ON CONFLICT(token) DO NOTHING
     RETURNING token
@@ -14854,16 +15090,19 @@ WITH w(token,own,other) AS (VALUES (?7::text,?10::text,?11::text)),
     INSERT INTO quorate.quorate_sent(token)
     SELECT unnest(ARRAY[w.own,w.other])
     FROM w
-    WHERE (SELECT count(*) FROM t WHERE t.token=w.token)+coalesce(
-      (
-        SELECT 1
-        FROM quorate.quorate_sent s
-        WHERE s.token>substr(w.own,1,length(w.own)-17)||':' AND s.token<substr(w.own,1,length(w.own)-17)||';'
-        ORDER BY s.token
-        LIMIT 1
-      ),
-        0
-    )>0
+    WHERE CASE
+      WHEN (SELECT count(*) FROM t WHERE t.token=w.token)=1 THEN 1
+      ELSE coalesce(
+        (
+          SELECT 1
+          FROM quorate.quorate_sent s
+          WHERE s.token>substr(w.own,1,length(w.own)-17)||':' AND s.token<substr(w.own,1,length(w.own)-17)||';'
+          ORDER BY s.token
+          LIMIT 1
+        ),
+          0
+      )
+    END=1
     ORDER BY w.own
     ON CONFLICT(token) DO NOTHING
     RETURNING token
@@ -14880,16 +15119,19 @@ WITH w(token,own,other) AS (VALUES (?7::text,?10::text,?11::text)),
     INSERT INTO quorate_sent(token)
     SELECT unnest(ARRAY[w.own,w.other])
     FROM w
-    WHERE (SELECT count(*) FROM t WHERE t.token=w.token)+coalesce(
-      (
-        SELECT 1
-        FROM quorate_sent s
-        WHERE s.token>substr(w.own,1,length(w.own)-17)||':' AND s.token<substr(w.own,1,length(w.own)-17)||';'
-        ORDER BY s.token
-        LIMIT 1
-      ),
-        0
-    )>0
+    WHERE CASE
+      WHEN (SELECT count(*) FROM t WHERE t.token=w.token)=1 THEN 1
+      ELSE coalesce(
+        (
+          SELECT 1
+          FROM quorate_sent s
+          WHERE s.token>substr(w.own,1,length(w.own)-17)||':' AND s.token<substr(w.own,1,length(w.own)-17)||';'
+          ORDER BY s.token
+          LIMIT 1
+        ),
+          0
+      )
+    END=1
     ORDER BY w.own
     ON CONFLICT(token) DO NOTHING
     RETURNING token
@@ -15248,6 +15490,19 @@ FROM (
 ) g
 WHERE g.privilege IN ('EXECUTE','SELECT')
   AND g.as_owner
+  AND g.name IN (
+    SELECT name
+    FROM (
+      SELECT c.relname::text AS name,c.relowner AS owner
+      FROM pg_class c JOIN pg_rewrite r ON r.ev_class=c.oid AND r.rulename='_RETURN'
+      WHERE c.oid IN (to_regclass('quorate_jobs'),to_regclass('quorate_job_history'),to_regclass('quorate_demand'))
+        AND strpos(substr(r.ev_action::text,1,20000),'kept_out')=0
+      UNION ALL
+      SELECT proname::text,proowner
+      FROM pg_proc
+      WHERE proname='quorate_send' AND pg_function_is_visible(oid) AND strpos(prosrc,'kept_out')=0
+    ) u
+  )
   AND g.grantee<>g.owner
   AND EXISTS(
     SELECT 1

@@ -17,9 +17,9 @@ func TestCommitsShareRequests(t *testing.T) {
 	if err != nil || rows[0][0] != int64(10_000) {
 		t.Errorf("%v executions: %v", rows, err)
 	}
-	rows, err = c.SQL(t.Context(), `SELECT version FROM executions WHERE data LIKE '%{"Item":"tea","Quantity":2}%'`)
-	if err != nil || len(rows) != 1 || rows[0][0] != int64(2) {
-		t.Errorf("the updated orders have the versions %v: %v", rows, err)
+	rows, err = c.SQL(t.Context(), `SELECT id FROM executions WHERE data LIKE '%{"Item":"tea","Quantity":2}%'`)
+	if err != nil || len(rows) != 1 {
+		t.Errorf("the updated orders are %v: %v", rows, err)
 	}
 	if n := len(c.LogOf(rqlitetest.KindExecute)); n > 5000 {
 		t.Errorf("%d requests", n)

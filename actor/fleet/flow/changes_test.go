@@ -120,7 +120,7 @@ func (s *script) define(f *fleet.Fleet, words func() string) *textFlow {
 			}
 		}
 		return "", nil
-	}, lenient)
+	}, lenient, fleet.WithStraysDropped()) // Each version gets a message, whether or not it waits for one.
 }
 
 // standing returns done, failed, waits, or why the run is parked or left to other programs.

@@ -37,7 +37,7 @@ func TestLogGathersRunsThatLeaveTheirPath(t *testing.T) {
 					startRun(t, w, fmt.Sprint(i), "")
 				}
 				f.Deploy()
-				defineWorded(f, new(service), c.after)
+				defineWorded(f, new(service), c.after, fleet.WithStraysDropped())
 				for i := range runs {
 					sendNote(t, w, fmt.Sprint(i), "")
 				}

@@ -213,8 +213,11 @@ func (m *machine) deliver(e turn.Event) error {
 		return m.lookForReplies(true)
 	case turn.Retried:
 		if step := m.log.named[m.header.RetryFrom]; step != nil {
-			return m.retry(step)
+			if err := m.retry(step); err != nil {
+				return err
+			}
 		}
+		return m.takeMissed()
 	}
 	return nil
 }

@@ -95,6 +95,25 @@ func (m *machine) takeEarly() error {
 	}
 }
 
+// takeMissed takes the messages that were parked while the run was failed. A retry does that in its own turn, so that no
+// message that waits behind it overtakes them.
+func (m *machine) takeMissed() error {
+	missed, err := m.turn.Inbox.Missed(m.log.entries)
+	if len(missed) == 0 {
+		return err
+	}
+	if err := m.takeEarly(); err != nil {
+		return err
+	}
+	const perCommit = 100
+	for events := range slices.Chunk(missed, perCommit) {
+		if err := m.take(events); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
 // messageFor returns the message that a receive would take, or nil. It has those parked that do not decode.
 func (m *machine) messageFor(o *operation) *runlog.Entry {
 	if o.Kind != runlog.Receive || !o.Open() {

@@ -2,7 +2,6 @@ package runs
 
 import (
 	"encoding/json"
-	"errors"
 	"fmt"
 	"time"
 
@@ -10,7 +9,6 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/executor/turn"
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/actor/fleet/internal/format/runlog"
-	"github.com/quorate/quorate/actor/fleet/internal/process"
 	"github.com/quorate/quorate/actor/fleet/internal/rules/fault"
 	"github.com/quorate/quorate/actor/fleet/internal/rules/lifecycle"
 	"github.com/quorate/quorate/store"
@@ -19,7 +17,7 @@ import (
 // This file handles the messages and starts that arrive after a run has finished.
 //
 // An operator may retry a failed run, unless it is a child. The retry receives the messages that arrive in between. They
-// are parked as strays, and the retry replays them. A workflow that drops its strays stores them in its journal instead.
+// are parked as strays, and the retry takes them from there. A workflow that drops its strays stores them in its journal instead.
 
 const (
 	// maxLateBytes limits the size of the messages that a failed run stores. Each message counts as at least
@@ -39,37 +37,25 @@ func (ex *executor) isLateMessage(e *store.InboxEntry) bool {
 	return mayBeRetried && isMessage && ex.def.DropStrays
 }
 
-// replayMissedMessages replays the messages that were parked as strays of the failed run x, which is about to be retried.
-// They are handled after the request to retry, since that is urgent too, and older.
-func (ex *executor) replayMissedMessages(x *store.Execution, h runlog.Header) error {
+// Missed implements [turn.Inbox].
+func (t *runTurn) Missed(journal []*runlog.Entry) (events []turn.Event, _ error) {
+	ex := t.executor
 	var strays []*store.InboxEntry
-	_, err := ex.inbox.FindLasting(ex.ctx, func(e *store.InboxEntry) bool {
+	err := ex.visitLasting(func(e *store.InboxEntry) {
 		if lifecycle.IsParkedStray(e) {
 			strays = append(strays, new(*e))
 		}
-		return false
 	})
-	if len(strays) == 0 || err != nil {
-		return fault.Unreachable(err)
+	if err != nil {
+		return nil, fault.Unreachable(err)
 	}
-	journal, err := runlog.Read(ex.ctx, ex.store.Sync(), x, h.Entries)
-	if errors.Is(err, store.ErrInvalidData) {
-		return fault.Permanent(err)
-	} else if err != nil {
-		return fault.Unreachable(err)
-	}
-	// One replay orders its events by their numbers, which need not be the order in which the messages arrived.
-	for seqs := process.Seqs(lifecycle.MissedByRun(x, journal, strays)); len(seqs) > 0; {
-		n := 1
-		for n < len(seqs) && seqs[n-1] < seqs[n] {
-			n++
+	for _, e := range lifecycle.MissedByRun(t.pending.Commit.Execution, journal, strays) {
+		if ex.causeOf(e) == turn.Messaged {
+			e.Replayed = true // The journal may know it as returned.
+			events = append(events, turn.Event{Cause: turn.Messaged, InboxEntry: e})
 		}
-		if err := ex.task.Env.Control.Replay(ex.ctx, seqs[:n]...); err != nil {
-			return fault.Unreachable(err)
-		}
-		seqs = seqs[n:]
 	}
-	return nil
+	return events, nil
 }
 
 // storeLateMessage logs the message e as a stray, and appends it to the failed run's journal as not yet received. If

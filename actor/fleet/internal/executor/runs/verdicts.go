@@ -96,9 +96,6 @@ func (ex *executor) retryRun(e *store.InboxEntry) error {
 		if h.RetryFrom == "" {
 			return fault.Permanent(fmt.Errorf("%w: the run has no step to retry from", record.ErrRefused))
 		}
-		if err := ex.replayMissedMessages(x, h); err != nil {
-			return err
-		}
 		s.TakeBackFailure(x) // Remove the replies that report the failure, so that a repeated call waits again.
 		record.Reopen(x)
 	} else {

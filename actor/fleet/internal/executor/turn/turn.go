@@ -175,7 +175,9 @@ type Inbox interface {
 	Arrived() (<-chan struct{}, time.Time)
 	// Early returns the next messages that were parked because they arrived before the run's start.
 	Early() ([]Event, error)
-	// Take makes the next commit remove an event that Later, Early or [Questions.Held] has returned.
+	// Missed returns the messages that were parked as strays while the run was failed, in the order of their arrival.
+	Missed(journal []*runlog.Entry) ([]Event, error)
+	// Take makes the next commit remove an event that Later, Early, Missed or [Questions.Held] has returned.
 	Take(Event)
 	// Overtakes reports whether an earlier message of the same name is parked with record.ErrNoRoom.
 	Overtakes(Event) (bool, error)

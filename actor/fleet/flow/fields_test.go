@@ -21,7 +21,7 @@ import (
 func readsFromOutside[T any](f *fleet.Fleet, way string, value json.RawMessage) {
 	fleet.Job(f, "child", func(context.Context, int) (json.RawMessage, error) { return value, nil })
 	if way == "input" {
-		flow.Define(f, "w", func(r *flow.Run, _ T) (string, error) { return flow.Expect(r, note).Await() })
+		flow.Define(f, "w", func(r *flow.Run, _ T) (string, error) { return flow.Expect(r, note).Await() }, fleet.WithStraysDropped())
 		return
 	}
 	flow.Define(f, "w", func(r *flow.Run, _ json.RawMessage) (string, error) {
@@ -31,7 +31,7 @@ func readsFromOutside[T any](f *fleet.Fleet, way string, value json.RawMessage) 
 			_, _ = flow.Spawn(r, "child", fleet.NewMethod[int, T](f, "child", fleet.Start), 0).Await()
 		}
 		return flow.Expect(r, note).Await()
-	})
+	}, fleet.WithStraysDropped())
 }
 
 func TestFieldsOfAValueFromOutside(t *testing.T) {

@@ -31,9 +31,10 @@ const commitInterval = 10 * time.Millisecond
 // and so does [Tx.Append], so make one call for the whole page. Appends do not wait for the handler,
 // unless it looks at the end of the log and has lost to them twice: see [Store.Transact].
 //
-// A page has up to 1,000 events or 4 MiB, and fewer if the handler would take longer than about half
-// a second. A larger event has a page to itself. A handler that needs more than 5 s for one event
-// may never commit while other processes run transactions on the workspace.
+// A page has up to 1,000 events or 4 MiB. A larger event has a page to itself. Pages grow until they
+// take half a second to a second longer than a single event, so a fixed cost per page does not keep
+// them small. A handler that needs more than 5 s for one event may never commit while other
+// processes run transactions on the workspace.
 //
 // The position is the document with the kind "position" and the given name. Its value is the
 // [Envelope.Seq] of the last handled event. To handle events again, change or delete it in a

@@ -204,9 +204,10 @@ func TestPagesOfAConsumerFitTheHandlersTime(t *testing.T) {
 		largest           int
 	}{
 		"quick":                {largest: 1000},
-		"10 ms for each event": {perEvent: 10 * time.Millisecond, largest: 50},
-		"3 s for each event":   {perEvent: 3 * time.Second, largest: 1},
+		"10 ms for each event": {perEvent: 10 * time.Millisecond, largest: 102},
+		"3 s for each event":   {perEvent: 3 * time.Second, largest: 2},
 		"1 s for any page":     {perPage: time.Second, largest: 1000},
+		"3 s for any page":     {perPage: 3 * time.Second, largest: 1000},
 	} {
 		t.Run(what, func(t *testing.T) {
 			faketime.Test(t, func(t *testing.T) {
@@ -218,7 +219,7 @@ func TestPagesOfAConsumerFitTheHandlersTime(t *testing.T) {
 					time.Sleep(c.perPage + c.perEvent*time.Duration(len(events)))
 					return nil
 				})
-				time.Sleep(20 * time.Second)
+				time.Sleep(40 * time.Second)
 				stop()
 				if slices.Max(sizes) != c.largest {
 					t.Errorf("pages of %v events, want up to %d", sizes, c.largest)

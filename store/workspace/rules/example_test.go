@@ -70,5 +70,8 @@ func claim(ctx context.Context, runs *rules.Store, found rules.Found) (attempt i
 		run.Status, run.Attempts, run.NextAttemptAt = rules.Running, attempt, time.Now().Add(time.Minute)
 		return tx.SaveRuns(run)
 	})
-	return attempt, err
+	if err != nil {
+		return 0, err // the claim may not have committed
+	}
+	return attempt, nil
 }

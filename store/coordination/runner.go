@@ -236,6 +236,9 @@ func (r *Runner) add(name string, ticks cron.Schedule, fn Job, o JobOptions) err
 // logs database errors, and after an outage starts overdue jobs that are still within
 // [RunnerOptions.Grace]. It returns [ErrReentrant] if the runner is already running, and
 // [ErrClosed] if the provider or the engine is closed.
+//
+// If ctx ends while a tick is being claimed, Run waits for the claim for up to the provider's time
+// limit. It then calls the job, with a context that has already ended.
 func (r *Runner) Run(ctx context.Context) error {
 	r.mu.Lock()
 	if r.running {

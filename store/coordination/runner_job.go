@@ -117,6 +117,9 @@ func (j *job) settle(ctx context.Context, now clockReading) error {
 			j.unlock(ctx, held)
 		}
 	}()
+	// No other process can run a tick that this one has claimed, so a stop must not interrupt a claim.
+	claiming, cancel := outliving(ctx, j.r.p.limit)
+	defer cancel()
 	for _, due := range run {
 		var err error
 		// Ticks that wait for each other are claimed under the lock, which keeps them in order.
@@ -125,7 +128,10 @@ func (j *job) settle(ctx context.Context, now clockReading) error {
 				return err
 			}
 		}
-		won, err := j.schedule.claim(ctx, due, j.patience(due, now))
+		if ctx.Err() != nil {
+			return context.Cause(ctx)
+		}
+		won, err := j.schedule.claim(claiming, due, j.patience(due, now))
 		if err != nil && engine.OutcomeOf(err) == engine.NotApplied {
 			return err
 		}
@@ -136,12 +142,25 @@ func (j *job) settle(ctx context.Context, now clockReading) error {
 		if err != nil {
 			j.miss(due, MissedUnclear, err)
 		} else if won && !tooLate {
-			j.start(ctx, due, now, held)
+			j.start(ctx, claiming, due, now, held)
 			held = nil
 		}
 		j.last = due
 	}
 	return nil
+}
+
+// outliving returns a context that ends the given time after ctx, with the same cause.
+func outliving(ctx context.Context, by time.Duration) (context.Context, context.CancelFunc) {
+	later, cancel := context.WithCancelCause(context.WithoutCancel(ctx))
+	stop := context.AfterFunc(ctx, func() {
+		retry.Sleep(later, by)
+		cancel(context.Cause(ctx))
+	})
+	return later, func() {
+		stop()
+		cancel(nil)
+	}
 }
 
 // patience returns for how long a tick is worth waiting for the database.
@@ -169,10 +188,11 @@ func (j *job) busy() bool {
 }
 
 // start runs a tick that this process has claimed, or reports why it cannot. held is the job's lock, or nil.
-func (j *job) start(ctx context.Context, due time.Time, now clockReading, held *Held) {
+// Taking that lock ends with claiming, and the run's context with ctx.
+func (j *job) start(ctx, claiming context.Context, due time.Time, now clockReading, held *Held) {
 	if !j.Overlap && (held == nil || !held.Valid()) {
 		var err error
-		switch held, err = j.lockIfIdle(ctx, j.patience(due, now)); {
+		switch held, err = j.lockIfIdle(claiming, j.patience(due, now)); {
 		case errors.Is(err, ErrWouldBlock):
 			j.miss(due, MissedBusy, nil)
 			return

@@ -3,6 +3,7 @@ package coordination
 import (
 	"context"
 	"slices"
+	"strings"
 	"sync/atomic"
 	"testing"
 	"time"
@@ -149,6 +150,49 @@ func TestMissedTicksAreAllCounted(t *testing.T) {
 		}
 		if len(l.missed) != 2 {
 			f.Errorf("reported %v", l.missed)
+		}
+	})
+}
+
+func TestStopDoesNotLoseATickThatIsBeingClaimed(t *testing.T) {
+	// Reading the schedule, claiming the tick and taking the lock each take a round trip.
+	const rtt = 100 * time.Millisecond
+	for _, o := range []JobOptions{{}, {Overlap: true}, {CatchUp: 5}} {
+		for delay := rtt / 4; delay < 4*rtt; delay += rtt / 2 {
+			bubble(t, func(f *fixture) {
+				var l logbook
+				for _, lifetime := range []time.Duration{time.Minute + delay, 30 * time.Second} {
+					r, run := f.runner(f.distantProvider(rtt), l.options())
+					f.ok(r.Every("job", time.Minute, l.job, o))
+					end := time.Now().Truncate(time.Minute).Add(lifetime)
+					stop := run()
+					after(time.Until(end))
+					stop()
+				}
+				if len(l.of("job")) != 1 || len(l.missed) > 0 {
+					f.Errorf("%+v, stopped after %v: ran %v, reported %v", o, delay, l.of("job"), l.missed)
+				}
+			})
+		}
+	}
+}
+
+func TestStopWaitsForAClaimNoLongerThanTheTimeLimit(t *testing.T) {
+	bubble(t, func(f *fixture) {
+		var l logbook
+		r, run := f.runner(f.p, l.options())
+		f.ok(r.Every("job", time.Minute, l.job, JobOptions{}))
+		stop := run()
+		after(time.Second)
+		defer f.tap.hang()()
+		after(time.Minute)
+		began := time.Now()
+		stop()
+		if took := time.Since(began); took > f.p.limit || len(l.missed) != 1 {
+			f.Fatalf("stopped after %v, reported %v", took, l.missed)
+		}
+		if text := l.missed[0].Err.Error(); strings.Count(text, "outcome unknown") != 1 {
+			f.Errorf("reported %q", text)
 		}
 	})
 }

@@ -114,6 +114,12 @@ var errOvertaken = errors.New("a later moment was claimed before the outcome of 
 // unknown is the failure of a claim that may have won. The last failure is told in words
 // only, since that one may not have been applied.
 func (s *Schedule) unknown(ctx context.Context, op string, last error) error {
+	if e, ok := last.(*Error); ok {
+		last = e.Err
+	}
+	if e, ok := last.(*engine.Error); ok {
+		last = &engine.Error{Op: e.Op, Outcome: engine.NotApplied, Reason: e.Reason, Err: e.Err} // its text names no outcome
+	}
 	err := errors.New(last.Error())
 	if cause := context.Cause(ctx); cause != nil {
 		err = fmt.Errorf("%w: %v", cause, last)

@@ -173,55 +173,27 @@ func (c *Cache) SetMany(ctx context.Context, values map[string][]byte, ttl time.
 // for one of them, that value is not stored.
 //
 // Delete ignores the end of ctx, because the change that calls for it may have been stored although
-// its caller has left. It blocks for at most twice the provider's time limit.
+// its caller has left. During an outage, it retries for twice the provider's time limit, and then
+// fails with [engine.ErrOutcomeUnknown]. The removal continues in the background, for an hour or
+// until the provider is closed. Until it succeeds, any process may still read the old values. It
+// also removes values that were set in the meantime. If more than 10,000 keys and tags are waiting
+// for removal, the whole cache is cleared instead.
 func (c *Cache) Delete(ctx context.Context, keys ...string) error {
-	if len(keys) == 0 {
-		return nil
-	}
-	stmts := []engine.Statement{c.begin(0)}
-	for _, key := range slices.Sorted(slices.Values(keys)) {
-		if err := checkText("key", key); err != nil {
-			return err
-		}
-		stmts = append(stmts, c.deleteStatements(key)...)
-	}
-	return c.invalidate(ctx, stmts)
+	return c.invalidateNamed(ctx, keyTarget, keys)
 }
 
 // DeleteTags removes all keys of this cache that were stored with any of the tags, for example by
 // [Cache.Set]. If [Cache.GetOrSet] is computing a value with one of the tags, that value is not
-// stored. Like [Cache.Delete], it ignores the end of ctx.
+// stored. It treats ctx and outages as [Cache.Delete] does.
 func (c *Cache) DeleteTags(ctx context.Context, tags ...string) error {
-	if len(tags) == 0 {
-		return nil
-	}
-	stmts := []engine.Statement{c.begin(1)}
-	for _, tag := range slices.Sorted(slices.Values(tags)) {
-		if err := checkText("tag", tag); err != nil {
-			return err
-		}
-		stmts = append(stmts, c.deleteTagStatements(tag)...)
-	}
-	return c.invalidate(ctx, stmts)
+	return c.invalidateNamed(ctx, tagTarget, tags)
 }
 
 // Clear removes all keys of this cache. Values that [Cache.GetOrSet] is still computing are not
-// stored. Caches with other prefixes are not affected. Like [Cache.Delete], it ignores the end of
-// ctx.
+// stored. Caches with other prefixes are not affected. It treats ctx and outages as [Cache.Delete]
+// does.
 func (c *Cache) Clear(ctx context.Context) error {
-	return c.invalidate(ctx, append([]engine.Statement{c.begin(1)}, c.clearStatements()...))
-}
-
-// invalidate sends what may safely be sent twice: at worst it removes too much. If the
-// answer is lost it sends it again, for up to twice the provider's time limit.
-func (c *Cache) invalidate(ctx context.Context, stmts []engine.Statement) error {
-	return persist(context.WithoutCancel(ctx), 2*c.p.limit, func(ctx context.Context) error {
-		_, err := c.p.doBulk(ctx, "invalidate cache", c.name, stmts...)
-		if engine.OutcomeOf(err) == engine.Applied {
-			return nil
-		}
-		return err
-	})
+	return c.invalidate(ctx, []target{wholeCache})
 }
 
 func (c *Cache) checkSet(ttl time.Duration, tags []string) error {

@@ -41,6 +41,7 @@ type Provider struct {
 	anchors      anchors
 	reaped       reapedNames
 	flights      flights
+	backlog      backlog
 	statistics   *statistics.Guard
 
 	ctx   context.Context // of background work; ends when Close gives up

@@ -10,7 +10,10 @@ import (
 	"testing"
 	"time"
 
+	"github.com/quorate/quorate/internal/base/faketime"
 	"github.com/quorate/quorate/store/coordination"
+	"github.com/quorate/quorate/store/engine"
+	"github.com/quorate/quorate/store/sqlite"
 )
 
 // docs/coordination.md shows what follows, up to the next line like this one.
@@ -67,6 +70,7 @@ func shipAlone(ctx context.Context, p *coordination.Provider, order string) erro
 	holder := rand.Text()
 	working, cancel := context.WithTimeout(ctx, time.Minute) // it ends before the lease
 	defer cancel()
+	ctx = context.WithoutCancel(ctx) // a cancelled call could leave the order locked
 	acquired, err := p.AcquireLease(ctx, "order/"+order, holder, time.Minute)
 	if err != nil {
 		return err
@@ -74,7 +78,7 @@ func shipAlone(ctx context.Context, p *coordination.Provider, order string) erro
 	if !acquired {
 		return coordination.ErrWouldBlock
 	}
-	defer p.ReleaseLease(context.WithoutCancel(ctx), "order/"+order, holder)
+	defer p.ReleaseLease(ctx, "order/"+order, holder)
 	return ship(working, order)
 }
 
@@ -102,6 +106,22 @@ func runReports(ctx context.Context, p *coordination.Provider) error {
 		return err
 	}
 	return jobs.Run(ctx)
+}
+
+// The job's context outlasts a shutdown, but ends when its lock may be lost.
+func finishing(p *coordination.Provider, job coordination.Job) coordination.Job {
+	return func(ctx context.Context, t coordination.Tick) error {
+		lock, err := p.Lock("finishing/"+t.Job, coordination.LockOptions{})
+		if err != nil {
+			return err
+		}
+		held, err := lock.TryAcquire(context.WithoutCancel(ctx))
+		if err != nil {
+			return err
+		}
+		defer held.Release(context.WithoutCancel(ctx))
+		return job(held.Context(), t)
+	}
 }
 
 // Of all processes that call this, one does the work, and another takes over when it dies.
@@ -175,4 +195,61 @@ func TestManualCodeWorks(t *testing.T) {
 		}
 		cancel()
 	}
+}
+
+// slowWrites is an engine that responds to a write a second after it has applied it.
+type slowWrites struct{ engine.Engine }
+
+func (e slowWrites) Exec(ctx context.Context, stmts []engine.Statement) ([]engine.Result, error) {
+	defer func() { <-time.After(time.Second) }()
+	return e.Engine.Exec(ctx, stmts)
+}
+
+// withSlowWrites runs a test in fake time.
+func withSlowWrites(t *testing.T, test func(*testing.T, *coordination.Provider)) {
+	faketime.Test(t, func(t *testing.T) {
+		eng, err := sqlite.Open(":memory:")
+		if err != nil {
+			t.Fatal(err)
+		}
+		defer eng.Close()
+		p, err := coordination.New(t.Context(), slowWrites{eng})
+		if err != nil {
+			t.Fatal(err)
+		}
+		defer p.Close(t.Context())
+		test(t, p)
+	})
+}
+
+func TestManualLeaseIsReleasedIfItsCallerLeaves(t *testing.T) {
+	withSlowWrites(t, func(t *testing.T, p *coordination.Provider) {
+		leaving, cancel := context.WithTimeout(t.Context(), time.Second/2)
+		defer cancel()
+		_ = shipAlone(leaving, p, "1")
+		if err := shipAlone(t.Context(), p, "1"); err != nil {
+			t.Error(err)
+		}
+	})
+}
+
+func TestManualJobOutlastsAShutdownButNotItsLock(t *testing.T) {
+	withSlowWrites(t, func(t *testing.T, p *coordination.Provider) {
+		stopped, stop := context.WithCancel(t.Context())
+		stop()
+		job := finishing(p, func(ctx context.Context, _ coordination.Tick) error {
+			<-time.After(time.Minute)
+			if ctx.Err() != nil {
+				return ctx.Err()
+			}
+			if err := p.Close(ctx); err != nil { // which ends the renewals
+				return err
+			}
+			<-time.After(time.Minute)
+			return context.Cause(ctx)
+		})
+		if err := job(stopped, coordination.Tick{Job: "report"}); !errors.Is(err, coordination.ErrLost) {
+			t.Errorf("the job ended with %v", err)
+		}
+	})
 }

@@ -45,7 +45,9 @@ const maxHolder = 1024
 //
 // AcquireLease takes one read and, if the lock is available, one write. It can fail with
 // [ErrInvalid], or with an [*Error] that wraps the engine's error. It is safe to retry after
-// [engine.ErrOutcomeUnknown].
+// [engine.ErrOutcomeUnknown]. After that error, holder may have the lease, and nothing releases it
+// in the background. The end of ctx can cause it, so pass [context.WithoutCancel] if the caller may
+// leave. The provider's time limit still applies.
 func (p *Provider) AcquireLease(ctx context.Context, name, holder string, ttl time.Duration) (bool, error) {
 	if err := checkLease(name, holder); err != nil {
 		return false, err
@@ -66,7 +68,8 @@ func (p *Provider) AcquireLease(ctx context.Context, name, holder string, ttl ti
 
 // ReleaseLease releases a lease from [Provider.AcquireLease]. It does nothing if holder does not
 // have the lease. The lease's database row is deleted, but is only marked as free if a [Lock] has
-// used the same name. It blocks and fails like AcquireLease.
+// used the same name. It blocks and fails like AcquireLease. Unlike [Held.Release], it is not
+// completed in the background: after an error, call it again or let the lease expire.
 func (p *Provider) ReleaseLease(ctx context.Context, name, holder string) error {
 	if err := checkLease(name, holder); err != nil {
 		return err

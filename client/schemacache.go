@@ -156,9 +156,9 @@ func (e *Engine) noteReplicated(r appsql.Replicated) {
 	}
 }
 
-// schemaQuery asks for the definitions that may have times or random values or lead to some, and for the tables with
-// rowids. A virtual table has no root page, and to index_info a table without rowids is an index.
-var schemaQuery = []byte(`["SELECT sql FROM sqlite_master WHERE name NOT GLOB 'quorate_*' AND (type IN ('trigger','view') OR sql LIKE '%references%' OR sql LIKE '%time%' OR sql LIKE '%date%'` +
+// schemaQuery asks for the definitions of tables, views and triggers, for those of indexes that may have times or random
+// values, and for the tables with rowids. A virtual table has no root page, and to index_info a table without rowids is an index.
+var schemaQuery = []byte(`["SELECT sql FROM sqlite_master WHERE name NOT GLOB 'quorate_*' AND (type<>'index' OR sql LIKE '%time%' OR sql LIKE '%date%'` +
 	` OR sql LIKE '%julianday%' OR sql LIKE '%unixepoch%' OR sql LIKE '%random%')",` +
 	`"SELECT m.name FROM sqlite_master m WHERE m.type='table' AND m.rootpage>0 AND NOT EXISTS(SELECT 1 FROM pragma_index_info(m.name))"]`)
 

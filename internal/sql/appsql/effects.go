@@ -12,11 +12,13 @@ type effects struct {
 	varies bool     // it reads the clock or draws a random value
 }
 
-// write is an INSERT, UPDATE or DELETE on one table.
+// write is an INSERT, UPDATE, DELETE or DROP on one table.
 type write struct {
 	verb, table string
 	// columns are those that it sets. nil stands for all of them.
 	columns []string
+	// replaces tells that it deletes the rows with which it conflicts.
+	replaces bool
 }
 
 func (w write) sets(column string) bool {
@@ -32,11 +34,11 @@ func (e *effects) add(ts tokens) {
 			w := ts.insertAt(i)
 			e.writes, inserted = append(e.writes, w), w.table
 		case ts.is(i, "UPDATE") && ts.is(i-1, "DO"):
-			e.writes = append(e.writes, write{"UPDATE", inserted, ts.updatedColumns(i)})
+			e.writes = append(e.writes, write{verb: "UPDATE", table: inserted, columns: ts.updatedColumns(i)})
 		case ts.is(i, "UPDATE") && ts.is(i+1, "OR"):
-			e.writes = append(e.writes, write{"UPDATE", ts.tableAt(i + 3), ts.updatedColumns(i)})
+			e.writes = append(e.writes, write{verb: "UPDATE", table: ts.tableAt(i + 3), columns: ts.updatedColumns(i), replaces: ts.is(i+2, "REPLACE")})
 		case ts.is(i, "UPDATE"):
-			e.writes = append(e.writes, write{"UPDATE", ts.tableAt(i + 1), ts.updatedColumns(i)})
+			e.writes = append(e.writes, write{verb: "UPDATE", table: ts.tableAt(i + 1), columns: ts.updatedColumns(i)})
 		case ts.is(i, "DELETE"):
 			e.writes = append(e.writes, write{verb: "DELETE", table: ts.tableAt(i + 2)})
 		case ts.is(i, "IN"), ts.is(i, "FROM", "JOIN", ",", "(") && ts[i].place.query != nil && ts[i].place.clause == inOther:
@@ -51,7 +53,7 @@ func (ts tokens) tableAt(i int) string { return ts.at(ts.lastOfName(i)).name() }
 
 // insertAt returns the INSERT whose INTO is token i.
 func (ts tokens) insertAt(i int) write {
-	w := write{verb: "INSERT", table: ts.tableAt(i + 1)}
+	w := write{verb: "INSERT", table: ts.tableAt(i + 1), replaces: ts.is(i-1, "REPLACE")}
 	next := ts.lastOfName(i+1) + 1
 	if ts.is(next, "AS") {
 		next += 2
@@ -64,10 +66,12 @@ func (ts tokens) insertAt(i int) write {
 	return w
 }
 
-// namesIn returns the list of names in the bracket that opens at token i.
+// namesIn returns the list of names in the bracket that opens at token i, without words such as DESC behind them.
 func (ts tokens) namesIn(i int) (names []string) {
-	for k := i + 1; k < ts[i].partner; k += 2 {
-		names = append(names, ts[k].name())
+	for k := i + 1; k < ts[i].partner; k++ {
+		if ts.is(k-1, "(", ",") && !ts.is(k, "(") {
+			names = append(names, ts[k].name())
+		}
 	}
 	return names
 }
@@ -81,6 +85,9 @@ func (ts tokens) updatedColumns(i int) (columns []string) {
 	}
 	return columns
 }
+
+// variesAt is varies for the token or the bracket at i.
+func (ts tokens) variesAt(i int) bool { return ts.varies(span{i, max(i, ts[i].partner)}) }
 
 // varies reports whether the tokens of s read the clock or draw a random value.
 func (ts tokens) varies(s span) bool {

@@ -18,9 +18,24 @@ CREATE TABLE sales(a,at);
 CREATE TRIGGER passes AFTER INSERT ON sales BEGIN UPDATE notes SET seen=1; INSERT INTO stamped(at) VALUES(date(new.at)); INSERT INTO sales SELECT 1,2 WHERE 0; END;
 CREATE TRIGGER omits DELETE ON sales BEGIN DELETE FROM plain; INSERT INTO stamped(n) VALUES(1); END;
 CREATE TRIGGER late BEFORE UPDATE ON sales WHEN old.at<date('now') BEGIN SELECT RAISE(ABORT,'closed'); END;
+CREATE TABLE stock(n);
 CREATE TABLE shops(id INTEGER PRIMARY KEY,name);
 CREATE TABLE tills(shop REFERENCES shops(id) ON DELETE CASCADE ON UPDATE SET NULL);
 CREATE TRIGGER gone AFTER DELETE ON tills BEGIN INSERT INTO plain(a) VALUES(random()); END;
+CREATE TRIGGER restocks AFTER INSERT ON stock BEGIN INSERT INTO shops(name) VALUES(1); END;
+CREATE TABLE brands(name UNIQUE ON CONFLICT REPLACE);
+CREATE TABLE teams(name NOT NULL ON CONFLICT REPLACE,a,b,CONSTRAINT k PRIMARY KEY(a DESC,b));
+CREATE TABLE owners(id INTEGER PRIMARY KEY,name);
+CREATE TABLE pets(owner REFERENCES owners ON UPDATE CASCADE,brand REFERENCES brands(name) ON DELETE SET NULL,a,b,
+	FOREIGN KEY(a,b) REFERENCES teams ON UPDATE CASCADE ON DELETE SET NULL);
+CREATE TRIGGER touch AFTER UPDATE ON pets BEGIN INSERT INTO plain(a) VALUES(CURRENT_TIMESTAMP); END;
+CREATE TABLE authors(id INTEGER PRIMARY KEY);
+CREATE TABLE editors(id INTEGER PRIMARY KEY);
+CREATE TABLE books(title,author REFERENCES authors ON DELETE SET NULL,editor,FOREIGN KEY(editor) REFERENCES editors ON DELETE SET NULL);
+CREATE TRIGGER retitle AFTER UPDATE OF title,editor ON books BEGIN INSERT INTO plain(a) VALUES(random()); END;
+CREATE TRIGGER leaves AFTER DELETE ON notes BEGIN INSERT INTO plain(a) VALUES(random()); END;
+CREATE TABLE offers(day CHECK (day IS date(day)),expires CHECK (expires>CURRENT_TIMESTAMP));
+CREATE TABLE draws(n,CONSTRAINT lucky CHECK (n<>random()));
 CREATE VIEW today AS SELECT date() AS day;
 CREATE VIEW days AS SELECT * FROM plain,today;`
 
@@ -46,6 +61,37 @@ var refusals = map[string]string{
 	"UPDATE sales SET a=1":                                               "trigger late",
 	"DELETE FROM shops":                                                  "trigger gone",
 	"UPDATE shops SET id=id+1":                                           "",
+
+	"INSERT INTO offers VALUES(NULL,'9999')": "CHECK of offers",
+	"UPDATE draws SET n=1":                   "CHECK of draws",
+	"DELETE FROM offers":                     "",
+	"ALTER TABLE offers DROP expires; INSERT INTO offers VALUES(NULL)": "",
+	"ALTER TABLE plain ADD d DEFAULT '2030' CHECK (d>CURRENT_DATE)":    "CHECK of plain",
+
+	"INSERT INTO shops VALUES(1,replace('a','b','c'))":   "",
+	"REPLACE INTO shops VALUES(1,2)":                     "trigger gone",
+	"INSERT OR REPLACE INTO shops VALUES(1,2)":           "trigger gone",
+	"UPDATE OR REPLACE shops SET id=1":                   "trigger gone",
+	"INSERT INTO brands VALUES(1)":                       "trigger touch",
+	"INSERT INTO teams VALUES(1,2,3)":                    "",
+	"INSERT INTO stock VALUES(1)":                        "",
+	"REPLACE INTO stock VALUES(1)":                       "trigger gone",
+	"DROP TABLE shops":                                   "trigger gone",
+	"DROP TABLE IF EXISTS main.shops":                    "trigger gone",
+	"DROP TABLE tills; DROP TABLE shops":                 "",
+	"REPLACE INTO notes(id) VALUES(1); DROP TABLE notes": "",
+
+	"UPDATE owners SET name=1":                                  "",
+	"UPDATE owners SET id=1":                                    "drop the trigger",
+	"UPDATE owners SET rowid=1":                                 "trigger touch",
+	"UPDATE teams SET name=1":                                   "",
+	"UPDATE teams SET b=1":                                      "trigger touch",
+	"DELETE FROM authors":                                       "",
+	"DELETE FROM editors":                                       "trigger retitle",
+	"ALTER TABLE owners RENAME id TO n; UPDATE owners SET n=1":  "trigger touch",
+	"ALTER TABLE books RENAME editor TO e; DELETE FROM editors": "trigger retitle",
+	"ALTER TABLE books RENAME title TO t; UPDATE books SET t=1": "trigger retitle",
+	"ALTER TABLE books RENAME TO works; DELETE FROM editors":    "trigger retitle",
 
 	"INSERT INTO plain(a) SELECT day FROM days":                      "view today",
 	"DELETE FROM plain WHERE a IN today":                             "view today",

@@ -67,6 +67,8 @@ func TestAFailureBesideReturningStoresNothing(t *testing.T) {
 		free, taken := engine.Statement{SQL: `INSERT INTO seats VALUES(2)`}, returning(`INSERT INTO seats VALUES(1) RETURNING n`)
 		_, err := e.Exec(t.Context(), []engine.Statement{free, taken})
 		wantRefused(t, err, 1, "")
+		_, err = e.Exec(t.Context(), []engine.Statement{free, {SQL: "INSERT INTO seats VALUES(1) returning\nn"}})
+		wantRefused(t, err, 1, "run the statement alone")
 		_, err = e.Exec(t.Context(), []engine.Statement{returning(`INSERT OR FAIL INTO seats VALUES(3),(1) RETURNING n`)})
 		wantRefused(t, err, 0, "")
 		wantRefused(t, transact(t, e, engine.Statement{SQL: `INSERT INTO seats VALUES(4)`}, engine.Statement{SQL: taken.SQL}), -1, "")
@@ -74,6 +76,23 @@ func TestAFailureBesideReturningStoresNothing(t *testing.T) {
 
 		_, err = e.Exec(t.Context(), []engine.Statement{returning(free.SQL + ` RETURNING n; -- alone`)})
 		succeeds(t, err)
+	})
+}
+
+func TestReturningNeedsNoFlag(t *testing.T) {
+	onOneNode(t, false, func(t *testing.T, e *client.Engine) {
+		succeeds(t, e.Define(t.Context(), []string{`CREATE TABLE seats(n INTEGER)`}))
+		for clause, mayFail := range map[string]bool{"RETURNING\nn": false, "returning(n)": false, "RETURNING `n`": true} {
+			got, err := e.Exec(t.Context(), []engine.Statement{{SQL: `INSERT INTO seats VALUES(7) ` + clause}})
+			if mayFail && errors.Is(err, engine.ErrApplied) {
+				continue
+			}
+			if err != nil || len(got[0].Values) != 1 || got[0].Values[0] != engine.Int(7) {
+				t.Errorf("%q: %v, %v", clause, got, err)
+			}
+		}
+		_, err := e.Exec(t.Context(), []engine.Statement{{SQL: `INSERT INTO seats VALUES(7) RETURNING CAST(x'ff' AS TEXT) AS bad`}})
+		wantKinds(t, err, engine.ErrApplied, engine.ErrProtocol)
 	})
 }
 
@@ -124,6 +143,32 @@ func TestADefaultOfAnotherClientIsNoticedWithinTwoSeconds(t *testing.T) {
 		_, err = e.Exec(t.Context(), []engine.Statement{{SQL: `INSERT INTO theirs(a) VALUES(1)`}})
 		wantRefused(t, err, 0, "theirs.code")
 	})
+}
+
+// The engine has to read the parents' definitions too, although nothing in them varies.
+func TestChecksAndCascadesAreFollowedInTheStoredSchema(t *testing.T) {
+	inBubble(t, func(t *testing.T, c *rqlitetest.Cluster, e *client.Engine) {
+		for _, sql := range []string{
+			`CREATE TABLE offers(expires CHECK (expires>CURRENT_TIMESTAMP))`,
+			`CREATE TABLE brands(name UNIQUE ON CONFLICT REPLACE)`,
+			`CREATE TABLE owners(id INTEGER PRIMARY KEY,name)`,
+			`CREATE TABLE pets(owner REFERENCES owners ON UPDATE CASCADE,brand REFERENCES brands(name) ON DELETE SET NULL,at)`,
+			`CREATE TRIGGER touch AFTER UPDATE ON pets BEGIN UPDATE pets SET at=CURRENT_TIMESTAMP; END`,
+		} {
+			_, err := c.Exec(t.Context(), sql)
+			succeeds(t, err)
+		}
+		time.Sleep(2 * time.Second)
+		for sql, cause := range map[string]string{
+			`INSERT INTO offers VALUES('9999')`: "CHECK of offers",
+			`INSERT INTO brands VALUES('a')`:    "trigger touch",
+			`UPDATE owners SET id=2`:            "trigger touch",
+		} {
+			_, err := e.Exec(t.Context(), []engine.Statement{{SQL: sql}})
+			wantRefused(t, err, 0, cause)
+		}
+		execEach(t, e, `UPDATE owners SET name='a'`)
+	}, rqlitetest.ForeignKeys())
 }
 
 func TestAForeignKeyIsEnforcedOrRefused(t *testing.T) {

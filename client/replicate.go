@@ -46,6 +46,10 @@ func (e *Engine) replicate(ctx context.Context, stmts []engine.Statement) (deter
 		}
 		e.noteReplicated(r)
 		st.SQL = trimSQL(r.SQL)
+		if !st.Returning && isFromApplication(ctx) {
+			// The caller may read the rows without having set the flag.
+			st.Returning, _ = appsql.ReturnsOwnRows(st.SQL)
+		}
 		if st.Returning {
 			st.SQL = appsql.SpaceAfterReturning(st.SQL)
 		}

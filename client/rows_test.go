@@ -37,9 +37,11 @@ func TestPackedRowsKeepTheirValues(t *testing.T) {
 			}
 			packed := bound
 			packed.Rows = rows
-			res, err := e.Exec(t.Context(), []engine.Statement{bound, packed})
-			if err != nil || res[0].Len() < rows/2 || !slices.Equal(res[0].Values, res[1].Values) {
-				t.Fatalf("%v, %v", res, err)
+			// Older servers accept RETURNING only alone.
+			want, wantErr := e.Exec(t.Context(), []engine.Statement{bound})
+			got, err := e.Exec(t.Context(), []engine.Statement{packed})
+			if wantErr != nil || err != nil || want[0].Len() < rows/2 || !slices.Equal(got[0].Values, want[0].Values) {
+				t.Fatalf("%v, %v, want %v, %v", got, err, want, wantErr)
 			}
 		}
 	}

@@ -64,10 +64,15 @@ func (o *owner) buildGroup() {
 			o.requeue([]*update{u})
 			return
 		}
+		needsOwnTransaction := hidden.Of(o.updater.core.st).NeedsOwnTransaction(c)
+		if needsOwnTransaction && hidden.Of(o.updater.core.st).HasSessionSQL(&g.commit) {
+			o.requeue([]*update{u})
+			return
+		}
 		g.add(u, c, w)
 		// A commit has room for only one of each.
 		isLast := c.ProcessedEvent != "" || c.Trace != nil || hidden.Of(o.updater.core.st).HasEarlierJob(c)
-		if isLast || u.isSuspect || hidden.Of(o.updater.core.st).NeedsOwnTransaction(c) {
+		if isLast || u.isSuspect || needsOwnTransaction {
 			return
 		}
 	}

@@ -8,6 +8,7 @@ import (
 
 	"github.com/quorate/quorate/internal/base/heldup"
 	"github.com/quorate/quorate/internal/base/retry"
+	"github.com/quorate/quorate/internal/sql/appsql"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -22,7 +23,10 @@ import (
 func (bridge) AskForOwnTransaction(c *Commit) { c.wantsOwnTransaction = true }
 
 // NeedsOwnTransaction reports whether the statements of c must not share a transaction with any others.
-func (b bridge) NeedsOwnTransaction(c *Commit) bool { return c.needsOwnTransaction(&b.s.traits) }
+func (b bridge) NeedsOwnTransaction(c *Commit) bool {
+	configures := func(st appsql.Statement) bool { return appsql.Configures(st.SQL) }
+	return c.needsOwnTransaction(&b.s.traits) || b.HasSessionSQL(c) && slices.ContainsFunc(c.statements, configures)
+}
 
 func (c *Commit) needsOwnTransaction(traits *engine.Traits) bool {
 	isDefault := traits.Dialect == engine.PostgreSQL && !traits.SharesTransactions

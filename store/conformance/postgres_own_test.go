@@ -1,16 +1,22 @@
 package conformance
 
 import (
+	"context"
 	"fmt"
+	"log/slog"
 	"math/rand/v2"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/quorate/quorate/actor"
+	"github.com/quorate/quorate/internal/testing/pgcluster"
 	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 	"github.com/quorate/quorate/store/postgres"
+	"github.com/quorate/quorate/store/postgres/postgrestest"
+	"github.com/quorate/quorate/store/workspace"
 )
 
 // historyTables tell transactions apart by their ids and times, which no batch can imitate. The trigger keeps a row's old
@@ -102,5 +108,53 @@ func TestPostgresGivesEachCommitWithSQLItsOwnTransaction(t *testing.T) {
 			}
 			check("updates of one execution")
 		})
+	}
+}
+
+func TestPostgresSharesNoTransactionWithAnUpdateThatCallsSetConfig(t *testing.T) {
+	t.Parallel()
+	j := newJamOn(t, sharingServer, "")
+	must(j.app.Exec(j.ctx, "CREATE TABLE stamps(who text,tx xid8)"))(j)
+	hot := store.NewExecution("counter")
+	must(j.s.Save(j.ctx, hot).Await(j.ctx))(j)
+	allAreQueued := make(chan struct{})
+	var updates []*actor.UpdateFuture
+	for _, user := range []string{"", "", "ann", "bob", "", "", "cy"} {
+		updates = append(updates, j.s.Update(j.ctx, hot.ID, func(c *store.Commit) error {
+			<-allAreQueued
+			if user != "" {
+				c.Exec("SELECT set_config('app.user',$1,true)", user)
+			}
+			c.Exec("INSERT INTO stamps VALUES($1,pg_current_xact_id())", user)
+			return nil
+		}))
+	}
+	close(allAreQueued)
+	for _, update := range updates {
+		must(update.Await(j.ctx))(j)
+	}
+	var got string
+	const byTransaction = "SELECT string_agg(users,'|' ORDER BY tx) FROM (SELECT tx,string_agg(who,',') AS users FROM stamps GROUP BY tx) t"
+	must(0, j.app.QueryRow(j.ctx, byTransaction).Scan(&got))(j)
+	if want := ",|ann|bob|,|cy"; got != want {
+		t.Errorf("the users by transaction are %q, want %q", got, want)
+	}
+}
+
+func TestPostgresDoesNotWarnOfStepsForTheSQLOfAWorkspace(t *testing.T) {
+	t.Parallel()
+	j := &jam{T: t}
+	var log strings.Builder
+	url := pgcluster.NewBouncer(t, postgrestest.Schema(t)).URL
+	eng := must(postgres.Open(t.Context(), url, postgres.WithLogger(slog.New(slog.NewTextHandler(&log, nil)))))(j)
+	// Without interactive transactions, Transact commits in one request, as Consume does.
+	logs := must(workspace.New(t.Context(), struct{ engine.Engine }{eng}))(j)
+	must(0, logs.Transact(t.Context(), workspace.Ref{Tenant: "t", Workspace: "w"}, func(_ context.Context, tx *workspace.Tx) error {
+		return tx.Exec(engine.Statement{SQL: "SELECT 1"})
+	}))(j)
+	logs.Close()
+	must(0, eng.Close())(j)
+	if strings.Contains(log.String(), "WithSharedTransactions") {
+		t.Error(log.String())
 	}
 }

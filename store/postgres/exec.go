@@ -138,7 +138,10 @@ func (e *Engine) runLimited(c *conn, stmts []engine.Statement, a allowance, stag
 			return nil, f
 		}
 		if !iso.separatesCommits() {
-			e.quotas.unbatchedWarning.Do(func() { e.warnOfUnsharedSteps(iso) })
+			// A workspace's statements are not steps, and the options that the warning names do nothing for them.
+			if slices.ContainsFunc(stmts, func(st engine.Statement) bool { return st.Name == appsql.Name }) {
+				e.quotas.unbatchedWarning.Do(func() { e.warnOfUnsharedSteps(iso) })
+			}
 			if several {
 				return nil, &failure{outcome: engine.NotApplied, err: appsql.ErrUnshared}
 			}

@@ -184,16 +184,21 @@ func finishFleet(t *testing.T, db compat.Database) {
 	p.await("working", "[work close] DONE closed")
 	p.await("delayed", "[close] DONE closed")
 
-	// The rest waits for an operator.
-	p.awaitInbox("1=1", "far-timer halted parked suspended")
+	// The rest waits for an operator. The cancellation has overtaken an event, which is a stray now.
+	p.awaitInbox("parked=1", "cancelled halted parked")
+	p.awaitInbox("1=1", "cancelled far-timer halted parked suspended")
 	expect(t, "cancelled", "[cancelled]", ids(t, p.Store().Sync(), store.ListQuery{Status: []store.Status{store.StatusCancelled}}))
 	expect(t, "paused", "[report]", must(p.Paused(ctx))(t))
 	var reasons []string
 	for _, e := range must(p.Parked(ctx, 0, 10))(t) {
 		reasons = append(reasons, e.Error)
-		check(t, p.Replay(ctx, e.Seq))
+		if e.ExecutionID == "cancelled" {
+			check(t, p.Discard(ctx, e.Seq))
+		} else {
+			check(t, p.Replay(ctx, e.Seq))
+		}
 	}
-	expect(t, "parked", "[bank refuses books differ]", reasons)
+	expect(t, "parked", "[bank refuses books differ "+fleet.ErrStray.Error()+"]", reasons)
 	p.await("halted", "[open audit close] DONE closed")
 	p.await("parked", "[open refund] RUNNING")
 	check(t, p.Resume(ctx, "suspended"))

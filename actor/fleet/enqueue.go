@@ -48,8 +48,9 @@ type Receipt = store.Receipt
 // If the error matches [store.ErrOutcomeUnknown], call Enqueue again with the same Once key. If the first call did
 // enqueue the job, the second one reports a duplicate.
 //
-// A Once key expires between 24 and 60 hours after its last use. After that, a request with the same key enqueues a
-// new job with a new id. Deleting or erasing the job frees its key at once. Retention and [WithoutRecord] do not free
+// A Once key lasts while its job is unfinished. It expires between 24 and 60 hours after the job's end, or after the
+// key's last use if that is later. A request with the same key then enqueues a new job with a new id.
+// Deleting or erasing the job frees its key at once. Retention and [WithoutRecord] do not free
 // it, so a duplicate's receipt may name a job that is no longer stored.
 //
 // The generated job id reveals nothing about the Once key. Only a hash of the key is stored, until the key expires.

@@ -42,6 +42,11 @@ func (c counted) isLong(definition string) bool {
 	return false
 }
 
+// hasAtLeast reports whether a definition has n or more jobs or runs in a state.
+func (c counted) hasAtLeast(definition string, state jobrows.State, n int) bool {
+	return c.census[definition][state].N >= n
+}
+
 // printDoubts says why counts may differ from the present ones.
 func (c counted) printDoubts(out io.Writer) {
 	if c.inexact != nil {

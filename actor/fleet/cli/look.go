@@ -154,7 +154,12 @@ func printStatus(out io.Writer, self string, all []fleet.Status, counted counted
 			notes[3].add(name, words.Number(store.Count{N: s.Retrying.N - runs, More: s.Retrying.More}, countedAs(&s, s.Retrying, fleet.JobRetrying, "event"))+" retrying", listing("retrying -by error"+only, jobrows.Retrying))
 		}
 		if s.Parked.N > 0 {
-			notes[1].add(name, words.Number(s.Parked, countedAs(&s, s.Parked, fleet.JobParked, "event"))+" parked", listing("parked -by error"+only, jobrows.Parked))
+			ofEvents := "parked -by error" + only
+			advice := self + " " + ofEvents
+			if counted.hasAtLeast(s.DefinitionID, jobrows.Parked, s.Parked.N) { // Otherwise a list of jobs would hide some, such as strays.
+				advice = listing(ofEvents, jobrows.Parked)
+			}
+			notes[1].add(name, words.Number(s.Parked, countedAs(&s, s.Parked, fleet.JobParked, "event"))+" parked", advice)
 		}
 		if s.Suspended.N > 0 {
 			notes[2].add(name, words.Number(s.Suspended, "execution")+" suspended", listing("list -status suspended"+only, jobrows.Parked, joblist.Suspended))

@@ -3,6 +3,7 @@ package jobaction
 import (
 	"context"
 	"slices"
+	"time"
 
 	"github.com/quorate/quorate/actor/fleet/internal/admin/joblist"
 	"github.com/quorate/quorate/actor/fleet/internal/admin/queued"
@@ -10,12 +11,14 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/actor/fleet/internal/report/overtime"
 	"github.com/quorate/quorate/actor/fleet/internal/tables"
+	"github.com/quorate/quorate/internal/sql/cleanup"
 	"github.com/quorate/quorate/internal/sql/jobrows"
 	"github.com/quorate/quorate/store"
 )
 
 // planDeletions spares the unfinished children of selected runs that are under way. Such a run is not deleted, and would react to
-// the loss of its child as to a failure.
+// the loss of its child as to a failure. It also spares the ids of undelivered events, such as a late payment. Those would go with
+// their id, although no list of jobs has shown them to the operator.
 func (w *work) planDeletions(ctx context.Context, plans []*plan) error {
 	var waiters []string
 	for _, p := range plans {
@@ -35,8 +38,15 @@ func (w *work) planDeletions(ctx context.Context, plans []*plan) error {
 	if err != nil {
 		return err
 	}
+	hasUndelivered, err := w.findUndelivered(ctx, plans)
+	if err != nil {
+		return err
+	}
 	for _, p := range plans {
 		w.leaveOut(p, func(job joblist.Row) string {
+			if hasUndelivered[p.ID] && !isEarlier(job) {
+				return "an undelivered event is parked at its id; deal with that and discard it first"
+			}
 			if isStart(job) && slices.ContainsFunc(job.Waiters, func(id string) bool { return isUnderWay[id] }) {
 				return "its run is under way; cancel that first"
 			}
@@ -48,6 +58,50 @@ func (w *work) planDeletions(ctx context.Context, plans []*plan) error {
 		w.planDeletion(p)
 	}
 	return nil
+}
+
+// findUndelivered returns the ids of the plans at which an undelivered event is parked.
+func (w *work) findUndelivered(ctx context.Context, plans []*plan) (map[string]bool, error) {
+	var ids []string
+	isListed := make(map[int64]bool)
+	for _, p := range plans {
+		ids = append(ids, p.ID)
+		for _, job := range slices.Concat(p.Selected, p.Others) {
+			isListed[job.Seq] = true
+		}
+	}
+	s := w.Mender.Store.Sync()
+	db := cleanup.Over(s.Engine(), s.TimeLimit(), func(bool, time.Duration, error) {})
+	events, err := tables.Erasure{DB: db}.LastingEvents(ctx, ids)
+	if err != nil {
+		return nil, err
+	}
+	var seqs []int64
+	for _, e := range events {
+		if e.Parked && !isListed[e.Seq] {
+			seqs = append(seqs, e.Seq)
+		}
+	}
+	found := make(map[string]bool)
+	for some := range slices.Chunk(seqs, tables.MostJobRows) {
+		const isParked = true
+		entries, err := tables.Inbox{Store: s}.Outlines(ctx, some, isParked)
+		if err != nil {
+			return nil, err
+		}
+		for _, e := range entries {
+			if isUndelivered(&e) {
+				found[e.ExecutionID] = true
+			}
+		}
+	}
+	return found, nil
+}
+
+// isUndelivered reports whether a parked event is a stray, or a message that a run has refused.
+func isUndelivered(e *store.InboxEntry) bool {
+	reason := record.ReasonIn(e.Error)
+	return e.Event.Kind != record.StartKind && (reason == record.Stray || reason.IsRefusal())
 }
 
 func (w *work) planDeletion(p *plan) {

@@ -1,0 +1,35 @@
+package jobaction_test
+
+import (
+	"errors"
+	"testing"
+
+	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/actor/fleet/flow"
+	"github.com/quorate/quorate/actor/fleet/internal/admin/jobaction"
+	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
+	"github.com/quorate/quorate/internal/sql/jobrows"
+)
+
+func TestDeletionLeavesOutIDsWithUndeliveredMessages(t *testing.T) {
+	onEachEngine(t, func(t *testing.T, r *rig) {
+		order := flow.Define(r.worker, "order", func(*flow.Run, string) (string, error) { return "", errors.New("expired") })
+		r.run()
+		r.send(order, "order/late", "")
+		r.send(order, "order/unpaid", "")
+		r.send(order, "order/early", "", tomorrow())
+		settle()
+		for _, id := range []string{"order/late", "order/early"} {
+			_, err := flow.Send(t.Context(), order, id, flow.Message[int]("paid"), 42).Await(t.Context())
+			harness.Must(t, err)
+		}
+		settle()
+		const parked = "quorate_inbox WHERE parked=1"
+		r.wantRows(parked, 2)
+
+		deletion := r.action(jobaction.Delete, jobrows.Failed, jobrows.Scheduled)
+		r.wantOutcome(deletion, 1, "undelivered")
+		r.wantRows(parked, 2)
+		r.wantJobs(fleet.JobQuery{}, "order/early scheduled", "order/late failed")
+	})
+}

@@ -34,7 +34,10 @@ type Receipt = store.Receipt
 // A retry does not enqueue the job again, but gets the first receipt with Duplicate set. For that, a call without Once, For or
 // Unique gets a Once key. The key is derived from the idempotency key of the work, the method, the input, and the number of equal
 // calls that the attempt has made before. So a retry that passes another input, such as the current time, enqueues another
-// job. So does an operator's retry after the key has expired.
+// job.
+//
+// An attempt that fails also stores which calls have succeeded, up to 1,000 in all. Those are not repeated for as long as the work is
+// unfinished, even after their keys have expired. Only the key protects other calls, such as those of an attempt that has crashed.
 //
 // Work that has returned [Again] enqueues anew when it wakes, and so does a job that is run again with a new idempotency key.
 // Calls in a middleware, EnqueueTx and EnqueueStatements get no key.
@@ -60,10 +63,20 @@ func (m *Method[In, Out]) Enqueue(ctx context.Context, in In, opts ...SendOption
 
 func (a *address) enqueue(ctx context.Context, in any, opts []SendOption) *actor.Future[Receipt] {
 	s, err := a.newEnqueuing(ctx, in, opts)
+	var guard invoke.Guard
 	if err == nil {
-		err = s.guardAgainstRetry(ctx, s.prefix)
+		guard, err = s.guardAgainstRetry(ctx, s.prefix)
 	}
-	return hidden.Of(a.Fleet.store).Enqueue(ctx, s.try, s.once, s.Send, err)
+	to := hidden.Of(a.Fleet.store)
+	if guard.SentTo != "" {
+		return to.Duplicate(guard.SentTo)
+	}
+	receipt := to.Enqueue(ctx, s.try, s.once, s.Send, err)
+	if guard.IsWatching() {
+		receipt = to.OnEnqueued(receipt, guard.Confirm)
+		guard.Expect(receipt.Done())
+	}
+	return receipt
 }
 
 // EnqueueTx is like [Method.Enqueue], but runs in the application's transaction: see [Fleet.SendTx]. The receipt is valid

@@ -250,29 +250,39 @@ func (f *Fleet) Send(ctx context.Context, definition, id, kind string, data any,
 
 // send sends what newSending has returned.
 func (f *Fleet) send(ctx context.Context, s *sending, err error) *actor.DoneFuture {
+	var guard invoke.Guard
 	if err == nil {
-		err = s.guardAgainstRetry(ctx, s.ExecutionID)
+		guard, err = s.guardAgainstRetry(ctx, s.ExecutionID)
 	}
 	if err != nil {
 		return f.store.RejectSend(ctx, err)
+	}
+	if guard.SentTo != "" {
+		return actor.Failed[struct{}](nil) // Without an error, it has succeeded.
 	}
 	to := f.store
 	if s.try {
 		to = to.Try()
 	}
-	if s.once != "" {
-		return to.SendOnce(ctx, s.once, s.withKey(ctx))
+	if s.once == "" {
+		return to.Send(ctx, s.Send)
 	}
-	return to.Send(ctx, s.Send)
+	sent := to.SendOnce(ctx, s.once, s.withKey(ctx))
+	if guard.IsWatching() {
+		sent = hidden.Of(f.store).OnSent(sent, s.ExecutionID, guard.Confirm)
+		guard.Expect(sent.Done())
+	}
+	return sent
 }
 
 // guardAgainstRetry gives a key to what a job, handler or step sends outside its commit, unless the caller has said how
-// duplicates are treated. target is that of [invoke.KeyOfSend].
-func (s *sending) guardAgainstRetry(ctx context.Context, target string) (err error) {
+// duplicates are treated. target is that of [invoke.GuardSend].
+func (s *sending) guardAgainstRetry(ctx context.Context, target string) (guard invoke.Guard, err error) {
 	if s.once == "" && s.subject == "" && !record.IsUnique(&s.Event) {
-		s.once, err = invoke.KeyOfSend(ctx, &s.Send, target)
+		guard, err = invoke.GuardSend(ctx, &s.Send, target)
+		s.once = guard.Key
 	}
-	return err
+	return guard, err
 }
 
 // newSending returns an event for an id that the caller has given.

@@ -136,9 +136,10 @@ func (r *storedRun) entry(e *runlog.Entry) JournalEntry {
 	if e.Error != nil {
 		out.Error = e.Error.Text
 	}
-	if len(e.Cursors) > 0 {
-		cursors := maps.Clone(e.Cursors)
-		delete(cursors, record.KeptByCursors)
+	cursors := maps.Clone(e.Cursors)
+	delete(cursors, record.SendsCursor)
+	delete(cursors, record.KeptByCursors)
+	if len(cursors) > 0 {
 		out.Value, _ = json.Marshal(cursors) // they were read from JSON
 	}
 	switch {

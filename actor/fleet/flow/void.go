@@ -36,7 +36,7 @@ func (m *machine) voidEndedSteps() {
 func voidOf(keyPrefix string, step *runlog.Entry, mayGoOn bool) stream.Void {
 	v := stream.Void{Key: keyPrefix + step.KeySuffix()}
 	cursors := maps.Clone(step.Cursors)
-	delete(cursors, record.SnoozesCursor)
+	delete(cursors, record.SendsCursor)
 	delete(cursors, record.KeptByCursors)
 	if mayGoOn && len(cursors) > 0 {
 		v.FromPage = invoke.OpenPage(step.Cursors[record.KeptByCursors])

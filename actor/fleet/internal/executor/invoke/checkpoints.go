@@ -98,7 +98,7 @@ func CheckpointsOf(ctx context.Context, name string) (*Checkpoints, error) {
 
 // checkName returns a permanent error unless name is a valid name for a checkpoint of the application.
 func checkName(name string) error {
-	if strings.HasPrefix(name, record.KeptPrefix) || name == record.SnoozesCursor {
+	if strings.HasPrefix(name, record.KeptPrefix) || name == record.SendsCursor {
 		return fault.Permanent(&store.InvalidError{Field: "name", Reason: "is reserved"})
 	}
 	return fault.Permanent(names.Check("name", name, maxCheckpointName))
@@ -146,7 +146,7 @@ func (cp *Checkpoints) read() (checkpoints []store.Checkpoint, _ *bundles.Shelf,
 	for _, row := range rows {
 		if strings.HasPrefix(row.Name, record.KeptPrefix) {
 			bundleRows = append(bundleRows, row)
-		} else if row.Name != record.SnoozesCursor {
+		} else if row.Name != record.SendsCursor {
 			checkpoints = append(checkpoints, row)
 		}
 	}

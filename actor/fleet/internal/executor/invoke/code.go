@@ -129,10 +129,18 @@ func (c *Code) run(middleware []Middleware, do Func) error {
 	s := c.step // callAndDetach clears c.step.
 	// The ledger records each effect that the code requests, so that checkpoints can store it and Settle can merge it.
 	s.Ledger = &c.ledger
+	hasFailed := true // It stays so after a panic.
+	defer func() {
+		if hasFailed {
+			c.logSends()
+		}
+	}()
 	err := c.callAndDetach(middleware, do)
 	if err != nil && fault.IsAgain(err) {
+		hasFailed = false
 		return cmp.Or(c.countSnooze(), err)
 	}
+	hasFailed = err != nil || s.Err != nil
 	if err != nil {
 		return err
 	}

@@ -8,6 +8,6 @@ const KeptPrefix = OwnPrefix + "kept/"
 // release leaves that entry in place until the step succeeds.
 const KeptByCursors = KeptPrefix + "all"
 
-// SnoozesCursor is the name of the cursor that counts how often an event's handler, or a workflow's step, has sent events outside
-// its commit and then asked to be called again.
-const SnoozesCursor = OwnPrefix + "snoozes"
+// SendsCursor is the name of the cursor that tells what the earlier attempts of an event's handler, or of a workflow's step, have
+// sent outside their commit.
+const SendsCursor = OwnPrefix + "sends"

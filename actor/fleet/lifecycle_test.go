@@ -74,19 +74,21 @@ func wantStanding(t *testing.T, f *fleet.Fleet, id, want string) {
 
 // TestLifecycle tests each cell of the table in internal/rules/lifecycle/table.md. "new" creates an order and "pay"
 // does not. Each order that has started has a parked event "bad", to be replayed or discarded.
+// Unlike a repeated "start", a late "new" is parked: a kind that creates may also carry work, as a deposit does.
 func TestLifecycle(t *testing.T) {
 	testkit.Slow(t)
 	stages := [...]string{"absent", "first waits", "first runs", "first parked", "running", "suspended", "finished", "deleted"}
 	before := [...]string{"none", "none +new", "none +new", "none !new", "running new !bad", "suspended new !bad", "done new !bad", "none"}
 	const missing = "not found"
 	table := map[string][len(stages)]string{
-		"new":       {"running new", "running new +new", "running new new", "running new !new", "running new new !bad", "suspended new +new !bad", "done new !bad", "running new"},
-		"pay":       {"none", "none +new", "running new pay", "none !new !pay", "running new pay !bad", "suspended new +pay !bad", "done new !bad", "none"},
+		"new":       {"running new", "running new +new", "running new new", "running new !new", "running new new !bad", "suspended new +new !bad", "done new !bad !new", "running new"},
+		"start":     {"running start", "running start +new", "running new start", "running start !new", "running new start !bad", "suspended new +start !bad", "done new !bad", "running start"},
+		"pay":       {"none !pay", "none +new !pay", "running new pay", "none !new !pay", "running new pay !bad", "suspended new +pay !bad", "done new !bad !pay", "none !pay"},
 		"cancel":    {"none", "cancelled +new", "cancelled new", "cancelled !new", "cancelled new !bad", "cancelled new !bad", "done new !bad", "none"},
-		"terminate": {missing, "terminated +new", "terminated", "terminated !new", "terminated new !bad", "terminated new !bad", "done new !bad", missing},
+		"terminate": {missing, "terminated +new", "terminated !new", "terminated !new", "terminated new !bad", "terminated new !bad", "done new !bad", missing},
 		"suspend":   {missing, "suspended +new", "suspended +new", "suspended !new", "suspended new !bad", "suspended new !bad", "done new !bad", missing},
 		"resume":    {missing, "none +new", "running new", "none !new", "running new !bad", "running new !bad", "done new !bad", missing},
-		"replay":    {"none", "none +new", "running new", "running new", "running new bad", "suspended new bad", "done new", "none"},
+		"replay":    {"none", "none +new", "running new", "running new", "running new bad", "suspended new bad", "done new !bad", "none"},
 		"discard":   {"none", "none", "none", "none", "running new", "suspended new", "done new", "none"},
 		"delete":    {"none", "none +new", "running new", "none !new", "none", "none", "none", "none"},
 		"inspect":   {missing, "none +new", "running new", "none !new", "running new !bad", "suspended new !bad", "done new !bad", missing},
@@ -116,7 +118,7 @@ func TestLifecycle(t *testing.T) {
 		seqs := make(map[string][]int64)
 		do := func(op, id string) (err error) {
 			switch op {
-			case "new", "pay", "bad", "end":
+			case "new", "start", "pay", "bad", "end":
 				_, err = operator.Send(ctx, "order", id, op, nil).Await(ctx)
 			case "replay":
 				err = operator.Replay(ctx, seqs[id]...)
@@ -185,6 +187,25 @@ func TestLifecycle(t *testing.T) {
 		release()
 		time.Sleep(5 * time.Second)
 		cells(func(i int, op, id string) { wantStanding(t, f, id, strings.Replace(table[op][i], missing, "none", 1)) })
+	})
+}
+
+// The start is what Terminate calls off. The payment behind it was accepted, and nobody has handled it.
+func TestTerminateLeavesNoDeadLetterOfTheStart(t *testing.T) {
+	on(t, func(t *testing.T, source engine.Source) {
+		f := open(t, source)
+		var isRunning atomic.Bool
+		fleet.On(fleet.Define[journal](f, "order"), fleet.AnyKind, func(ctx context.Context, _ *fleet.Step[journal], _ struct{}) error {
+			isRunning.Store(true)
+			<-ctx.Done()
+			return ctx.Err()
+		})
+		send(t, f, "a", fleet.Start, nil)
+		send(t, f, "a", "pay", nil)
+		run(t, f)
+		until(t, "the handler runs", isRunning.Load)
+		surely(t, func() error { return f.Terminate(t.Context(), "a") })
+		wantStanding(t, f, "a", "terminated !pay")
 	})
 }
 

@@ -8,6 +8,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/actor/fleet/internal/process"
 	"github.com/quorate/quorate/internal/base/clock"
 	"github.com/quorate/quorate/internal/base/retry"
@@ -21,7 +22,7 @@ import (
 // holdKey makes an event hold its Once key, if it has one, for as long as it waits.
 func holdKey(e *store.Send, once string) {
 	if once != "" {
-		_ = e.Event.Meta.Set(plan.HeldKey, plan.KeyOfSend(e.DefinitionID, e.ExecutionID, once)) // a string always encodes
+		record.HoldKey(&e.Event, plan.KeyOfSend(e.DefinitionID, e.ExecutionID, once))
 	}
 }
 
@@ -30,7 +31,7 @@ func (s *sending) withKey(ctx context.Context) store.Send {
 	e := s.Send
 	holdKey(&e, s.once)
 	if request := process.RequestIn(ctx); request != nil {
-		_ = e.Event.Meta.Set(plan.RequestKey, request) // strings always encode
+		record.SetRequest(&e.Event, request)
 	}
 	return e
 }

@@ -53,6 +53,12 @@ func NameFirst(cancel *store.Event, seq int64) { _ = cancel.Meta.Set(firstMeta, 
 // NamedFirst returns the number that [NameFirst] has set, or 0.
 func NamedFirst(cancel *store.Event) int64 { return get[int64](cancel.Meta, firstMeta) }
 
+// HoldKey makes an event keep a Once key from expiring while it waits. digest is the result of [plan.KeyOfSend].
+func HoldKey(e *store.Event, digest string) { _ = e.Meta.Set(plan.HeldKey, digest) }
+
+// SetRequest tells the store for which request an event with a Once key is sent: see [plan.RequestKey].
+func SetRequest(e *store.Event, digests []string) { _ = e.Meta.Set(plan.RequestKey, digests) }
+
 // MarkReplaceable tells of a timer that each plain event of its execution replaces it.
 func MarkReplaceable(timer *store.Event) error { return timer.Meta.Set(inboxrow.Replaceable, true) }
 

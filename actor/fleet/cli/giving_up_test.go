@@ -41,7 +41,7 @@ var operations = map[string]operation{
 	"suspend":       onExecution(fleet.ActionSuspend, "open"),
 	"resume":        onExecution(fleet.ActionResume, "held"),
 	"mend":          onExecution(fleet.ActionMend, "parked"),
-	"retry-step":    onExecution("retry-step", "run"),
+	"retry-step":    {call: doTo("run", fleet.ActionRetryStep, false), command: "retry-step -yes run"},
 	"restart":       onExecution(fleet.ActionRestart, "run"),
 	"delete":        onExecution(fleet.ActionDelete, "done"),
 	"delete queued": {doTo("parked", fleet.ActionDelete, false), "delete -yes parked", "do=delete&sure=queued&id=parked"},

@@ -2,18 +2,30 @@ package tables
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/quorate/quorate/internal/sql/query"
 	"github.com/quorate/quorate/store"
+	"github.com/quorate/quorate/store/engine"
 )
 
 // RemoveTokens lets a commit remove rows of quorate_sent, which frees the keys that they stand for.
-func RemoveTokens(c *store.Commit, tokens []string) {
+func RemoveTokens(c *store.Commit, d engine.Dialect, tokens []string) {
 	for some := range slices.Chunk(tokens, 100) {
 		args := make([]any, len(some))
 		for i, token := range some {
 			args[i] = token
 		}
-		c.Exec(`DELETE FROM quorate_sent WHERE token IN (`+query.Marks(len(some))+`)`, args...)
+		c.Exec(removeTokensSQL(d, len(some)), args...)
 	}
+}
+
+func removeTokensSQL(d engine.Dialect, n int) string {
+	if d == engine.SQLite {
+		return `DELETE FROM quorate_sent WHERE token IN (` + query.Marks(n) + `)`
+	}
+	// A commit's statements run with the server's planner settings, which allow a scan of the table. With statistics of few
+	// rows, that seems cheaper than several looks into the index. The last condition makes the planner expect only one.
+	return `WITH w(token) AS (VALUES (?)` + strings.Repeat(`,(?)`, n-1) + `)` +
+		` DELETE FROM quorate_sent s USING w WHERE s.token=w.token AND 0*length(w.token)=0`
 }

@@ -3783,9 +3783,6 @@ DELETE FROM quorate_replies WHERE execution_id=? AND call_id=?;
 DELETE FROM quorate_replies WHERE execution_id=?;
 
 -- application
-DELETE FROM quorate_sent WHERE token IN (?);
-
--- application
 DELETE FROM quorate_streams WHERE execution_id=? AND place>=?;
 
 -- application
@@ -3793,6 +3790,9 @@ DELETE FROM trace WHERE execution_id=?;
 
 -- application
 UPDATE quorate_replies SET data=? WHERE execution_id=? AND call_id=?;
+
+-- application
+WITH w(token) AS (VALUES (?)) DELETE FROM quorate_sent s USING w WHERE s.token=w.token AND 0*length(w.token)=0;
 
 -- application in a workspace
 INSERT INTO quorate_ws_runs(tenant_id,workspace_id,id,position,rule,scope_key,status,fired_seq,next_attempt_at,body)

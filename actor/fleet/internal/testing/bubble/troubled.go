@@ -23,7 +23,7 @@ func CalmWith(ctx context.Context, opts ...client.Option) (engine.Engine, error)
 }
 
 func newCluster() (*rqlitetest.Cluster, error) {
-	return rqlitetest.New(rqlitetest.InMemoryNetwork(), rqlitetest.LogLimit(0), rqlitetest.ElectionTimeout(200*time.Millisecond))
+	return rqlitetest.New(rqlitetest.InMemoryNetwork(), rqlitetest.LogLimit(0), rqlitetest.ForeignKeys(), rqlitetest.ElectionTimeout(200*time.Millisecond))
 }
 
 // connect returns a double whose elections have not begun.

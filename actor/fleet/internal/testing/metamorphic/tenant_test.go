@@ -250,11 +250,15 @@ func (w *world) mend(definition, id string) error {
 	return w.client.Do(w.ctx, fleet.ActionMend, store.Summary{ID: id, DefinitionID: definition})
 }
 
-// awaitRest waits until no event is left, apart from timeouts that are far away.
+// awaitRest waits until no event is left, apart from timeouts that are far away, and from the words that a cancelled or
+// failed run has not received. Those are parked as strays.
 func (w *world) awaitRest() error {
+	const query = `SELECT i.execution_id||' '||i.event AS line FROM quorate_inbox i WHERE i.due<? AND NOT EXISTS` +
+		` (SELECT 1 FROM executions e WHERE e.id=i.execution_id AND e.quorate_list IN ('CANCELLED','FAILED')` +
+		` AND i.parked=1 AND i.error=? AND i.event LIKE '%"kind":"word"%')`
 	soon := engine.Int(time.Now().Add(patience / 2).UnixMilli())
 	for {
-		left, err := texts(w.db, "SELECT execution_id||' '||event AS line FROM quorate_inbox WHERE due<?", soon)
+		left, err := texts(w.db, query, soon, engine.Text(fleet.ErrStray.Error()))
 		if err != nil || len(left) == 0 {
 			return err
 		}

@@ -237,7 +237,10 @@ func (w *world) mendParked() {
 	for rest(w.ctx, 3*moment) == nil {
 		parked, err := w.client.Parked(w.ctx, 0, 0)
 		for _, e := range parked {
-			err = errors.Join(err, w.mend(e.DefinitionID, e.ExecutionID))
+			// A stray only shows that its run has ended. The tenant decides whether that run is mended.
+			if e.Error != fleet.ErrStray.Error() {
+				err = errors.Join(err, w.mend(e.DefinitionID, e.ExecutionID))
+			}
 		}
 		// A conflict means that there is nothing to mend at this moment.
 		if w.ctx.Err() == nil && !errors.Is(err, store.ErrConflict) {

@@ -59,12 +59,18 @@ func buildTags(t *testing.T, pair compat.Pair) string {
 	return strings.Join(tags, ",")
 }
 
+// lastLenientRelease is the last one in which each run without a version is lenient.
+const lastLenientRelease = "b878574"
+
 // buildRecorder builds this package's tests, as they are now, with the library of a release.
 func buildRecorder(t *testing.T, release, tags string) string {
 	source := "."
 	if release != compat.ThisTree {
-		source = filepath.Join(compat.Unpack(t, release), "metamorphic")
+		source = filepath.Join(compat.Unpack(t, release), "actor", "fleet", "metamorphic")
 		must(t, os.CopyFS(source, os.DirFS(".")))
+	}
+	if slices.Contains(compat.ReleasesFrom(t, release), lastLenientRelease) {
+		tags += ",always_lenient"
 	}
 	program := filepath.Join(t.TempDir(), "recorder")
 	compat.RunTool(t, source, "go", "test", "-c", "-vet=off", "-tags", tags, "-o", program)

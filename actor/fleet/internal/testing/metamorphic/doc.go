@@ -32,7 +32,8 @@
 //
 //	QUORATE_LONG=1 QUORATE_COMPARE=b878574..b878574 go test ./actor/fleet/internal/testing/metamorphic -run Compat -seeds 500
 //
-// That build has the tag "compared", and a file that imports an internal package excludes itself from it.
+// That build has the tag "compared", and a file that imports an internal package excludes itself from it. The
+// exception is lenient_test.go, by which an upgrade meets runs that keep the rules of 0.12 on both sides.
 //
 // API that is not released yet goes into a feature with a file of its own: see feature_test.go. The file begins with
 // the constraint !upto_COMMIT, which names the newest release that lacks the API. Both sides

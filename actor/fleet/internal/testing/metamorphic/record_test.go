@@ -139,7 +139,8 @@ func calmDisturbances(seed uint64, places []visit) []disturbance {
 		{name: "a failed attempt", atPoints: place(places, each, fails, panics, defers)},
 		{name: "a failure for good", atPoints: place(elsewhere, each, failsHard, givesUp)},
 		{name: "a cancellation", atPoints: place(places, run, cancel), cancels: true},
-		{name: "an upgrade", atPoints: place(places, run, deployment), outdated: true},
+		// The two versions of a program differ by edits that only a lenient run follows.
+		{name: "an upgrade", atPoints: place(places, run, deployment), outdated: true, defineVersions: defineLenient},
 	}
 	if len(inChildren) > 0 {
 		all = append(all, disturbance{name: "a child that gives up", atPoints: place(inChildren, each, givesUp)})

@@ -14,7 +14,6 @@ import (
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/flow"
 	"github.com/quorate/quorate/actor/fleet/internal/testing/bubble"
-	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
 	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store/engine"
 	"github.com/quorate/quorate/store/postgres"
@@ -103,9 +102,6 @@ func generateWithRace(seed uint64) *generator {
 func only(v version, workflow []operation, opts ...fleet.Option) func(*process) {
 	return func(p *process) { flow.Define(p.fleet, "workflow", p.codeOf(v, workflow), opts...) }
 }
-
-// defineLenient defines a workflow whose runs are like those that release 0.12 has begun without a version.
-func defineLenient(p *process) { only(p.version, p.workflow, harness.Lenient)(p) }
 
 // judgeUnchanged compares the disturbed runs of a program with a version to its undisturbed run without one.
 func judgeUnchanged(db engine.Engine, seed uint64, tell func(result)) error {

@@ -44,6 +44,14 @@ func (p *process) defineWorkflow() {
 	}
 }
 
+// lenient is empty in a release whose runs need no option to be lenient: see lenient_test.go.
+var lenient []fleet.Option
+
+// defineLenient defines a workflow whose runs are like those that release 0.12 has begun without a version.
+func defineLenient(p *process) {
+	flow.Define(p.fleet, "workflow", p.codeOf(p.version, p.workflow), lenient...)
+}
+
 // codeOf returns the function that carries out some operations, as a version has them.
 func (p *process) codeOf(v version, workflow []operation) func(*flow.Run, progress) (progress, error) {
 	return func(r *flow.Run, in progress) (progress, error) {

@@ -103,8 +103,9 @@ var lockCases = []coordinationCase{
 	{promise: "a holder that died while its clock was an hour ahead blocks the others for one lease", run: func(c *coord) {
 		now := new(hands)
 		now.Store(time.Now().Add(time.Hour).UnixMicro())
-		c.acquire(c.provider(clock.Engine{Engine: shared{c.db.Engine}, Own: now}), coordination.LockOptions{Lease: shortLease})
+		ahead := c.provider(clock.Engine{Engine: shared{c.db.Engine}, Own: now})
 		began := time.Now()
+		c.acquire(ahead, coordination.LockOptions{Lease: shortLease})
 		h, err := c.lock(c.p, coordination.LockOptions{}).Acquire(c.within(time.Minute))
 		c.must(err)
 		if took := time.Since(began); took < shortLease {

@@ -2,6 +2,7 @@ package storetest
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/quorate/quorate/store"
@@ -117,6 +118,11 @@ var documentCases = []storeCase{
 		if len(outbox) != len(names) || len(spawns) != len(names) {
 			e.Fatalf("%d outbox and %d spawn rows, want %d", len(outbox), len(spawns), len(names))
 		}
+		// The commits may be stored in any order, since the longest name can put its commit into a request of its own.
+		slices.SortFunc(outbox, func(a, b store.OutboxEntry) int { return slices.Index(names, a.Target) - slices.Index(names, b.Target) })
+		slices.SortFunc(spawns, func(a, b store.SpawnEntry) int {
+			return slices.Index(names, a.ParentID) - slices.Index(names, b.ParentID)
+		})
 		for i, n := range names {
 			e.must(errs[i])
 			processed, err := e.IsProcessed(e.ctx, n, n)

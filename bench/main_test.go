@@ -72,7 +72,7 @@ func TestEveryModeDoesEveryOperation(t *testing.T) {
 				}
 				got[l.Op] = strings.TrimSpace(got[l.Op] + " " + l.Mode)
 				if l.Callers < 1 || l.PerSecond <= 0 || l.Ratio <= 0 || l.P50 <= 0 || l.P50 > l.P99 || l.P99 > l.P999 || l.P999 > l.Max || l.PerRequest <= 0 ||
-					len(l.Rounds) != 2 || l.Settings["engine"] == "" || (l.Entries > 0) != (c.engine == "rqlite" && l.Op != "load") {
+					len(l.Rounds) != 2 || l.Settings["engine"] == "" || (l.Entries > 0) != (c.engine == "rqlite") {
 					t.Errorf("%+v", l)
 				}
 			}

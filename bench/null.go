@@ -44,10 +44,10 @@ func (e *nullEngine) Exec(ctx context.Context, stmts []engine.Statement) ([]engi
 	for i, st := range stmts {
 		rows := int64(st.Rows)
 		results[i] = engine.Result{RowsAffected: rows, LastInsertID: e.seq.Add(rows)}
-		if st.Name == "create" { // of each row the first value is the id, the last one the document
+		if st.Name == "create" { // of each row the first value is the id, and the last two are the document and the version
 			for row := range slices.Chunk(st.Args, len(st.Args)/st.Rows) {
 				id, _ := row[0].Text()
-				e.docs.Store(id, row[len(row)-1])
+				e.docs.Store(id, row[len(row)-2])
 			}
 		}
 	}

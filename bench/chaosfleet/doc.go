@@ -29,8 +29,8 @@
 // Some handlers misbehave (-handlers). Long ones outlast the lease, and must not run in two
 // processes at once. Hanging ones ignore their context, which must end all the same, and later
 // events must wait for them. Killing ones end their process, and must be parked for that reason,
-// while the events before and behind them take effect. With the long ones comes a queue of slow events
-// in one slot, from which other processes must steal in a run of 30 s or more.
+// while the events before them take effect, and those behind them after Resume. With the long ones comes a queue of slow
+// events in one slot, from which other processes must steal in a run of 30 s or more.
 //
 // The database is a SQLite file, a cluster of three real nodes of rqlite, whose leader is killed
 // and stopped as well, or PostgreSQL:

@@ -11,6 +11,7 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
+	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/bench/internal/trouble"
 	"github.com/quorate/quorate/internal/base/retry"
 	"github.com/quorate/quorate/internal/sql/migration"
@@ -349,9 +350,18 @@ func (r *run) watch(ctx context.Context) {
 
 // drain waits until all events are handled, or something is wrong. It reports events that are not
 // handled any more.
-func (r *run) drain(ctx context.Context) error {
+func (r *run) drain(ctx context.Context) (err error) {
+	operator, err := fleet.Open(ctx, r.workers.Database.Source(new(trouble.Link)))
+	if err != nil {
+		return err
+	}
+	defer func() { err = errors.Join(err, operator.Close(ctx)) }()
+	resumed := make(map[string]bool)
 	var before [2]int64
 	for moved := time.Now(); len(r.report.Violations()) == 0; retry.Sleep(ctx, 200*time.Millisecond) {
+		if err := r.resumeKillers(ctx, operator, resumed); err != nil {
+			return err
+		}
 		n, last, err := r.waiting(ctx)
 		if err != nil {
 			return err

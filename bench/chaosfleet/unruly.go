@@ -118,6 +118,17 @@ func (r *run) startUnruly(ctx context.Context, f *fleet.Fleet) error {
 	return nil
 }
 
+// resumeKillers lets the executions go on that a parked killer has halted, as an operator would.
+func (r *run) resumeKillers(ctx context.Context, operator *fleet.Fleet, resumed map[string]bool) error {
+	parked, err := r.parked(ctx)
+	for _, p := range parked {
+		if p.kind == killing && !resumed[p.execution] {
+			resumed[p.execution] = operator.Resume(ctx, p.execution) == nil // Otherwise the next call tries again.
+		}
+	}
+	return err
+}
+
 // startTrial sends the three events of an unruly execution, each until it is acknowledged.
 func (r *run) startTrial(ctx context.Context, f *fleet.Fleet, definition, id, kind string) error {
 	r.mu.Lock()

@@ -117,11 +117,11 @@ func (b bridge) WaitingInFront(ctx context.Context, executionID, definitionID st
 
 // journalWrite holds the parts of a commit that only this module can set.
 type journalWrite struct {
-	// FirstVersion is the version to store if the commit creates its execution. Zero means 1.
-	FirstVersion int64
 	// SeriesBase is set if the commit stores a series of changes, each built on [Write.Next] of the previous one. It is
 	// the state before the first change, which the commit expects to find.
 	SeriesBase *Execution
+	// FirstVersion is the version to store if the commit creates its execution. Zero means 1.
+	FirstVersion int32
 	// RefusesRepeat makes the commit fail with [ErrGone] if its ProcessedEvent is already recorded.
 	RefusesRepeat bool
 	// ReloadsAfterConflict says that the sender will find out by itself if another definition has taken the id. That is

@@ -40,10 +40,15 @@ func (c Committed) Execution() *Execution {
 	if c.write == nil {
 		return nil
 	}
+	return new(c.state())
+}
+
+// state is apart from Execution so that the compiler inlines the latter, which spares many callers an allocation.
+func (c Committed) state() Execution {
 	if c.ownState != (ownState{}) { // The comparison saves most calls the allocation that hidden.Of causes.
-		return (*hidden.Of(new(c.ownState))).Clone()
+		return *(*hidden.Of(new(c.ownState))).Clone()
 	}
-	return c.write.Next()
+	return *c.write.Next()
 }
 
 // Committed returns the result of a commit that [Store.Apply] has reported as successful.
@@ -90,7 +95,7 @@ func (e *UnknownError) Again() *Write {
 		return nil
 	}
 	w := e.write.cloneForResend()
-	w.settledState = cmp.Or(*hidden.Of(e), e.write.settledState)
+	w.settledState = cmp.Or(*hidden.Of(&e.ownState), e.write.settledState)
 	return w
 }
 

@@ -89,7 +89,7 @@ func (s *Store) PrepareCommit(c *Commit) (*Write, error) {
 	}
 	version := e.Version + 1
 	if e.Version == 0 {
-		version = cmp.Or(hidden.Of(c).FirstVersion, 1)
+		version = cmp.Or(int64(hidden.Of(c).FirstVersion), 1)
 	}
 	if before := hidden.Of(c).SeriesBase; before != nil {
 		c = c.basedOn(before)

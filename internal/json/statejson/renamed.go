@@ -98,7 +98,7 @@ func isAlwaysWritten(f *jsontype.Field) bool { return !f.OmitEmpty && !f.OmitZer
 // fields is how the members of an object match those of a struct.
 type fields struct {
 	place
-	found  []*jsontype.Field
+	found  int
 	absent []*jsontype.Field // those that the object lacks, and that may be new
 	lost   []lostField       // those with data that the struct does not declare, and may have declared
 }
@@ -114,22 +114,24 @@ func compareFields(object string, p place, declared []string) fields {
 		})
 	}
 	c := fields{place: p}
+	found := make([]*jsontype.Field, 0, 32) // on the stack
 	for key, value := range jsontext.Parts(object) {
 		if key == "" { // a list
 			break
 		}
 		name := jsontext.Unquote(key)
 		if f := p.t.Member(name); f != nil {
-			c.found = append(c.found, f)
+			found = append(found, f)
 		} else if hasData(value) && (declared == nil || wasDeclared(name)) {
 			c.lost = append(c.lost, lostField{name, value})
 		}
 	}
-	if len(c.found) == len(p.t.Members) && len(c.lost) == 0 { // as most of the time
+	c.found = len(found)
+	if c.found == len(p.t.Members) && len(c.lost) == 0 { // as most of the time
 		return c
 	}
 	for i := range p.t.Members {
-		if f := &p.t.Members[i]; !slices.Contains(c.found, f) && !wasDeclared(f.Name) {
+		if f := &p.t.Members[i]; !slices.Contains(found, f) && !wasDeclared(f.Name) {
 			c.absent = append(c.absent, f)
 		}
 	}
@@ -138,7 +140,7 @@ func compareFields(object string, p place, declared []string) fields {
 
 // checkKnown returns an error if all of the object's data is lost, and the struct has other fields instead.
 func (c fields) checkKnown(root reflect.Type) error {
-	if len(c.found) > 0 || len(c.lost) == 0 || len(c.absent) == 0 {
+	if c.found > 0 || len(c.lost) == 0 || len(c.absent) == 0 {
 		return nil
 	}
 	var names []string

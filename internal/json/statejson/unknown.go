@@ -95,6 +95,9 @@ func yieldContainers(text string, p place, yield func(string, place) bool) bool 
 		return false
 	}
 	for key, part := range jsontext.Parts(text) {
+		if !isContainer(part) { // Its place would cost an allocation.
+			continue
+		}
 		if inner, ok := p.child(key); ok && !yieldContainers(part, inner, yield) {
 			return false
 		}

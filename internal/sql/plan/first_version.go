@@ -11,7 +11,7 @@ const (
 
 // FirstVersion returns a random version for a new record. A client that knows a version of the id's previous record
 // thus cannot use it for this one. A time would not do, because clocks differ, and stand still in tests.
-func FirstVersion() int64 { return minFirstVersion + rand.Int64N(maxFirstVersion-minFirstVersion) }
+func FirstVersion() int32 { return minFirstVersion + rand.Int32N(maxFirstVersion-minFirstVersion) }
 
 // CountsChanges reports whether a version began at 1, so that it is the number of its execution's changes.
 func CountsChanges(version int64) bool { return version < minFirstVersion }

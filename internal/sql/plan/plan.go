@@ -102,7 +102,8 @@ type Plan struct {
 	commits      []*Write
 	aheadCommits []*Write                      // the commits with an [Ahead] condition
 	casRows      [numCAS]Rows                  // the rows of the compare-and-swap statements
-	otherRows    *[numStatements - numCAS]Rows // the rows of all other statements, or nil if there are none
+	otherRows    []Rows                        // the rows of the other statements that the batch needs, which are few
+	otherPlace   [numStatements - numCAS]uint8 // one more than each statement's index in otherRows, or 0
 	claims       *claims                       // nil if there are none
 
 	countByKind [numKinds]int
@@ -233,14 +234,17 @@ func (p *Plan) rowsOf(s statement) *Rows {
 	switch {
 	case s < numCAS:
 		return &p.casRows[s]
-	case p.otherRows == nil:
+	case p.otherPlace[s-numCAS] == 0:
 		return &noRows
 	}
-	return &p.otherRows[s-numCAS]
+	return &p.otherRows[p.otherPlace[s-numCAS]-1]
 }
 
-// noRows saves allocating Plan.otherRows for a batch that has only compare-and-swap statements.
+// noRows stands for each statement that a batch does not need.
 var noRows Rows
+
+// usualStatements is how many other statements most batches need at most.
+const usualStatements = 10
 
 // estimateStatements returns about how many statements there will be.
 func (p *Plan) estimateStatements() int {
@@ -261,7 +265,11 @@ func (p *Plan) add(s statement, w *Write, values ...engine.Value) {
 // addAs is add for a statement whose text is the same in each form.
 func (p *Plan) addAs(t *Text, s statement, w *Write, values ...engine.Value) {
 	if p.otherRows == nil {
-		p.otherRows = new([numStatements - numCAS]Rows)
+		p.otherRows = make([]Rows, 0, usualStatements)
+	}
+	if p.otherPlace[s-numCAS] == 0 {
+		p.otherRows = append(p.otherRows, Rows{})
+		p.otherPlace[s-numCAS] = uint8(len(p.otherRows))
 	}
 	r := p.rowsOf(s)
 	r.Text = t
@@ -504,9 +512,6 @@ func (p *Plan) MostRows() int {
 	most := len(p.writes)
 	if c := p.claims; c != nil {
 		most = max(most, c.ofCommits.Len()+c.following.Len())
-	}
-	if p.otherRows == nil {
-		return most
 	}
 	for i := range p.otherRows {
 		if rows := &p.otherRows[i]; len(rows.Args) > 0 {

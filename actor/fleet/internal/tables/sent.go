@@ -10,13 +10,13 @@ import (
 )
 
 // RemoveTokens lets a commit remove rows of quorate_sent, which frees the keys that they stand for.
-func RemoveTokens(c *store.Commit, d engine.Dialect, tokens []string) {
+func RemoveTokens(s *store.Store, c *store.Commit, tokens []string) {
 	for some := range slices.Chunk(tokens, 100) {
 		args := make([]any, len(some))
 		for i, token := range some {
 			args[i] = token
 		}
-		c.Exec(removeTokensSQL(d, len(some)), args...)
+		c.Exec(removeTokensSQL(s.Traits().Dialect, len(some)), args...)
 	}
 }
 

@@ -94,11 +94,6 @@ func isHung(e *store.InboxEntry) bool {
 	return !e.Parked && inboxrow.IsHung(note)
 }
 
-func noteOf(e *store.InboxEntry) string {
-	_, note := inboxrow.SplitNote(e.Error)
-	return inboxrow.Describe(note)
-}
-
 // abandon lets the owner stop waiting for the hung handler of an event, and call it again.
 func (m Mender) abandon(e *store.InboxEntry) Plan {
 	return Plan{Trouble: hung, Cause: `the handler of "` + words.Kind(e) + `" goes on after its timeout`,

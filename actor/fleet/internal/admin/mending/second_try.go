@@ -148,7 +148,7 @@ func (m Mender) freeKeys(ctx context.Context, step *effects.Step) error {
 	if len(tokens) == 0 {
 		return err
 	}
-	tables.RemoveTokens(&step.Commit, m.Store.Sync().Engine().Traits().Dialect, tokens)
+	tables.RemoveTokens(m.Store.Sync(), &step.Commit, tokens)
 	tables.RemoveReplies(&step.Commit, step.ID)
 	return nil
 }

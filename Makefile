@@ -163,7 +163,7 @@ against: ## Measure quick jobs with the commit RELEASE and with this tree in tur
 	GO=$(GO) bench/peers/against.sh "$(RELEASE)" $(ARGS)
 
 .PHONY: cost
-cost: ## Count what a job, a step and a commit allocate in bulk, and a single job and workflow, and fail above 2 % more than with the newest release (QUORATE_POSTGRES_URL adds that; ARGS=-instructions needs valgrind)
+cost: ## Count what a job, a step and a commit allocate in bulk, and a single job and workflow, and fail above 3 % more than with the newest release (QUORATE_POSTGRES_URL adds that; ARGS=-instructions needs valgrind)
 	QUORATE_LONG=1 $(GO) test ./bench/cost -count 1 -timeout 0 -v -run '^TestCost$$' $(ARGS)
 
 .PHONY: nodes

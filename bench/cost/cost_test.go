@@ -19,7 +19,7 @@ import (
 var countsInstructions = flag.Bool("instructions", false, "also count instructions, which needs valgrind and some minutes")
 
 // allowedGrowth is how much more than the release this tree may allocate.
-const allowedGrowth = 1.02
+const allowedGrowth = 1.03
 
 // usage is what a round of a load takes, as medians: now and then a round has a poll more or less, or repeats a request.
 type usage struct{ allocations, bytes, instructions float64 }

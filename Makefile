@@ -148,6 +148,10 @@ bench: ## Compare the asynchronous with the synchronous store on SQLite, and on 
 	$(GO) run ./bench -engine rqlite -node-rtt 20ms -limit-reads -mode bare,sync-pool,actor,actor-try -op overload-commit,overload-load -max-batch 16 -in-flight 2 -callers 32 -duration 2s -rounds 1
 	$(GO) run ./bench -engine rqlite -node-rtt 20ms -limit-reads -mode bare,actor -op latency-commit,latency-load,latency-list -callers 64 -duration 6s -rounds 2 -warmup 700ms
 
+.PHONY: bench-calls
+bench-calls: ## Count the requests and round trips of every public call, alone and 1,000 at once, and compare them with the table (ARGS=-update writes it)
+	QUORATE_LONG=1 $(GO) test ./bench/calls -count 1 -v $(ARGS)
+
 .PHONY: peers
 peers: ## Compare with River and DBOS on SQLite and PostgreSQL, a private one without QUORATE_POSTGRES_URL; RQLITED, RESTATE_SERVER and TEMPORAL add those (ARGS=flags)
 	@if [ -z "$$QUORATE_POSTGRES_URL" ] && server=$$(.ci/postgres start); then \

@@ -95,22 +95,6 @@ func TestAnAnswerChangesNoMoreThanWasAskedAbout(t *testing.T) {
 	})
 }
 
-func TestASecondClickSendsNothing(t *testing.T) {
-	for _, form := range []string{"do=send&definition=order", "do=send&id=a0"} {
-		inShop(t, func(s *shop) {
-			s.instalments()
-			s.start("order", "a", 1)
-			question := s.browse(form)
-			s.submit(question, approve)
-			s.submit(question, approve)
-			time.Sleep(25 * time.Second)
-			s.hasCharged(1)
-			s.submit(s.browse(form), approve)
-			s.hasCharged(2)
-		})
-	}
-}
-
 func TestASlowChangeSparesWhatHasLeftItsFilter(t *testing.T) {
 	testkit.Slow(t)
 	for _, rate := range []string{"6/m", "2/m"} { // at the second, the run is back at the step for its next approval

@@ -94,7 +94,7 @@ func TestChangesOfListsAreGuarded(t *testing.T) {
 			p.ask(form("/", "do=delete-list"+bad+confirmed()), http.StatusBadRequest)
 		}
 		wants(t, p.question("do=delete-list&q=secret"), "does not apply to anything")
-		if after := p.get("?view=list"); after != before {
+		if after := p.get("?view=list"); withoutTickets(after) != withoutTickets(before) {
 			t.Errorf("the list was\n%s\nand is\n%s", before, after)
 		}
 

@@ -24,7 +24,7 @@ import (
 )
 
 // listFilters are the names of the values that select the rows of the list of jobs and runs.
-var listFilters = []string{"state", "definition", "prefix", "parent", "since", "cause", "q"}
+var listFilters = []string{"state", "definition", "prefix", "parent", "since", "cause", "q", "undo"}
 
 // listOfJobs is the view of jobs and runs.
 type listOfJobs struct {
@@ -68,6 +68,7 @@ func (r *request) jobQuery(now time.Time) (q joblist.Query, err error) {
 		Cause:      r.Get("cause"),
 		Search:     strings.TrimSpace(r.Get("q")),
 		Show:       r.shower(),
+		Only:       r.onlyUndone(),
 	}
 	if text := r.Get("state"); text != "" {
 		for state := range strings.SplitSeq(text, ",") {

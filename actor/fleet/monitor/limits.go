@@ -62,7 +62,7 @@ func (r *request) namedLimit(d *deed) (*target, error) {
 	if d.Do == "set-limit" {
 		to, err := selection.ParseLimit(r.Get("numbers"))
 		if err != nil {
-			return nil, badRequest("Nothing was changed: %v.", err)
+			return nil, badInputf("Nothing was changed: %v.", err)
 		}
 		what += ", " + r.Get("numbers")
 		change = func(ctx context.Context) (bool, error) { return f.SetLimit(ctx, name, group, to) }
@@ -70,7 +70,7 @@ func (r *request) namedLimit(d *deed) (*target, error) {
 	return &target{What: what, do: func(ctx context.Context, _ selection.Rate, _ func(int)) (int, error) {
 		switch changed, err := change(ctx); {
 		case errors.Is(err, store.ErrInvalid):
-			return 0, badRequest("Nothing was changed: %v.", err)
+			return 0, badInputf("Nothing was changed: %v.", err)
 		case err != nil || !changed:
 			return 0, err
 		}

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"cmp"
 	"context"
+	"crypto/rand"
 	"embed"
 	"errors"
 	"fmt"
@@ -40,6 +41,8 @@ type Handler struct {
 	exact   joblist.ExactCounts
 	traffic traffic
 	pacer   pacer
+
+	submissions submissions
 
 	hidesData bool // it has WithData
 }
@@ -93,6 +96,7 @@ func New(f *fleet.Fleet, opts ...Option) (*Handler, error) {
 		return nil, &store.InvalidError{Field: "fleet", Reason: "is nil"}
 	}
 	h := &Handler{fleet: f, recent: newRecent[*overview](), census: newRecent[joblist.Census]()}
+	h.submissions.owner, h.submissions.byTicket = rand.Text(), make(map[ticket]*submission)
 	option.Apply(&h.options, opts)
 	if h.access == nil {
 		h.access = readOnLoopback
@@ -135,6 +139,10 @@ type request struct {
 	h      *Handler
 	values url.Values
 	access Access
+	// submission is nil unless the request is the first with its ticket.
+	submission *submission
+	// result is the id of the long change that has led to the page, or "".
+	result string
 
 	Title string
 	Page  string // the part of the menu
@@ -142,6 +150,8 @@ type request struct {
 	Note  string // a hint about the filters
 	Hints []hint
 	Body  any
+	// Invalid says what is wrong with the input of the form that the page shows again.
+	Invalid string
 
 	// age is that of the figures on the page, and ageOfCounts that of the counts above a thousand.
 	age, ageOfCounts time.Duration
@@ -203,7 +213,7 @@ func (r *request) answer(w http.ResponseWriter) error {
 	switch r.Method {
 	case http.MethodGet, http.MethodHead:
 	case http.MethodPost:
-		return r.change(w)
+		return r.submit(w)
 	default:
 		w.Header().Set("Allow", "GET, HEAD, POST")
 		return &refusal{http.StatusMethodNotAllowed, "This page takes GET and POST."}
@@ -211,10 +221,12 @@ func (r *request) answer(w http.ResponseWriter) error {
 	if len(r.URL.RawQuery) > maxQuery {
 		return &refusal{http.StatusRequestURITooLong, "The address is too long."}
 	}
-	var err error
-	if r.values, err = url.ParseQuery(r.URL.RawQuery); err != nil {
+	values, err := url.ParseQuery(r.URL.RawQuery)
+	if err != nil {
 		return badRequest("The address cannot be read: %v.", err)
 	}
+	r.values = unquoted(values)
+	r.readResult()
 	if r.Did = r.did(); r.Did != "" && r.values.Has("unrecorded") {
 		r.Did += " This may be missing from the audit log."
 	}
@@ -224,17 +236,17 @@ func (r *request) answer(w http.ResponseWriter) error {
 	case r.values.Has("find"):
 		return r.find(w)
 	case r.values.Has("search"):
-		return r.search(w)
+		return r.filteredJobs(w, r.search)
 	case r.Get("id") != "":
 		return r.execution(w)
 	case r.Get("view") == "executions":
-		return r.executions(w)
+		return r.filteredExecutions(w)
 	case r.Get("view") == "jobs":
 		return r.throughput(w)
 	case r.Get("view") == "list":
-		return r.listJobs(w)
+		return r.filteredJobs(w, r.listJobs)
 	case r.Get("view") == "events":
-		return r.events(w)
+		return r.filteredEvents(w)
 	case r.Get("view") == "steps":
 		return r.steps(w)
 	case r.Get("view") == "workers":
@@ -259,6 +271,9 @@ func (r *request) show(w http.ResponseWriter, status int, name string) error {
 	if err := pages()[name].ExecuteTemplate(&page, part, r); err != nil {
 		return err
 	}
+	if status == http.StatusOK && r.Invalid != "" {
+		status = http.StatusBadRequest
+	}
 	w.Header().Set("Content-Type", "text/html; charset=utf-8")
 	w.WriteHeader(status)
 	_, err := w.Write(page.Bytes())
@@ -271,6 +286,9 @@ func (r *request) show(w http.ResponseWriter, status int, name string) error {
 // goTo sends the browser to another view. The address is relative to the one that it knows, which
 // may be another than the handler sees.
 func (r *request) goTo(w http.ResponseWriter, to url.Values) error {
+	if r.submission != nil {
+		r.submission.to = to
+	}
 	w.Header().Set("Location", "?"+to.Encode())
 	w.WriteHeader(http.StatusSeeOther)
 	return nil
@@ -321,7 +339,7 @@ func (r *request) fail(w http.ResponseWriter, err error) {
 // pages returns the templates, each with the layout around it.
 var pages = sync.OnceValue(func() map[string]*template.Template {
 	all := make(map[string]*template.Template)
-	layout := template.Must(template.New("").Funcs(functions).ParseFS(web, "web/layout.html", "web/parts.html", "web/timeline.html", "web/journal.html", "web/job.html"))
+	layout := template.Must(template.New("").Funcs(functions).Funcs(formFunctions).ParseFS(web, "web/layout.html", "web/parts.html", "web/timeline.html", "web/journal.html", "web/job.html"))
 	for _, name := range []string{
 		"overview.html", "list.html", "jobs.html", "executions.html", "events.html", "execution.html", "earlier.html", "steps.html", "workers.html",
 		"table.html", "unreadable.html", "confirm.html", "problem.html",

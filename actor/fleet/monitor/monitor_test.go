@@ -116,8 +116,13 @@ func form(path, fields string) *http.Request {
 
 var addresses = regexp.MustCompile(`(?:href|src|action)="([^"]*)"`)
 
+var tickets = regexp.MustCompile(`\?form=[\w.]+`)
+
+// withoutTickets removes what differs each time that a page is shown.
+func withoutTickets(page string) string { return tickets.ReplaceAllString(page, "?") }
+
 func links(page string) (all []string) {
-	for _, m := range addresses.FindAllStringSubmatch(page, -1) {
+	for _, m := range addresses.FindAllStringSubmatch(withoutTickets(page), -1) {
 		all = append(all, html.UnescapeString(m[1]))
 	}
 	return all

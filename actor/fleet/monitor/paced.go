@@ -2,14 +2,17 @@ package monitor
 
 import (
 	"context"
+	"crypto/rand"
 	"errors"
 	"html/template"
 	"net/http"
-	"strconv"
+	"net/url"
+	"slices"
 	"sync"
 	"sync/atomic"
 	"time"
 
+	"github.com/quorate/quorate/actor/fleet/internal/admin/jobaction"
 	"github.com/quorate/quorate/actor/fleet/internal/ops/selection"
 )
 
@@ -17,7 +20,7 @@ import (
 // time, so that a second click does not double the rate.
 type pacer struct {
 	mu     sync.Mutex
-	latest *paced // nil before the first
+	kept   []*paced // the newest first
 	closed bool
 }
 
@@ -34,12 +37,18 @@ type paced struct {
 	endedAt time.Time // likewise
 	remarks []string  // likewise
 	next    *nextStep // likewise, or nil
+	// isUndoable tells of a cancellation that next is its undo. counted has its jobs, if its form has named them.
+	isUndoable bool
+	counted    jobaction.Roster
 }
 
 // nextStep is a link that follows a change.
 type nextStep struct {
 	Text string
 	Link template.URL
+	// By and At tell several undo links apart. They are empty for other links.
+	By string
+	At time.Time
 }
 
 // Next returns the link that follows the change once it has ended, or nil.
@@ -81,26 +90,15 @@ func (p *paced) Remarks() []string {
 
 func (p *paced) noteProgress(changed int) { p.changed.Store(int64(changed)) }
 
-// Paced returns the change with a rate that is under way or has ended lately, or nil.
-func (r *request) Paced() *paced {
-	p := r.h.pacer.last()
-	if p == nil || !p.Ended() {
-		return p
-	}
-	shownFor := time.Minute
-	if p.err != nil {
-		shownFor = time.Hour
-	}
-	if time.Since(p.endedAt) > shownFor {
-		return nil
-	}
-	return p
-}
+// mostKept is how many changes a pacer remembers. One of them holds up to a megabyte.
+const mostKept = 100
 
-func (p *pacer) last() *paced {
+// newestFirst returns the changes that are remembered. Only the first can be under way.
+func (p *pacer) newestFirst() []*paced {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	return p.latest
+	p.kept = slices.DeleteFunc(p.kept, func(c *paced) bool { return c.Ended() && time.Since(c.endedAt) > ticketLife })
+	return slices.Clone(p.kept)
 }
 
 // begin calls do in a goroutine.
@@ -110,12 +108,12 @@ func (p *pacer) begin(what string, rate selection.Rate, do func(context.Context,
 	switch {
 	case p.closed:
 		return nil, &refusal{http.StatusServiceUnavailable, "This page is shutting down. Nothing was changed."}
-	case p.latest != nil && !p.latest.Ended():
+	case len(p.kept) > 0 && !p.kept[0].Ended():
 		return nil, &refusal{http.StatusConflict, "Another long change is under way. Wait for it, or stop it. Nothing was changed."}
 	}
 	ctx, stop := context.WithCancelCause(context.Background())
-	now := &paced{ID: strconv.FormatInt(time.Now().UnixNano(), 36), What: what, Rate: rate, stop: stop, ended: make(chan struct{})}
-	p.latest = now
+	now := &paced{ID: rand.Text()[:12], What: what, Rate: rate, stop: stop, ended: make(chan struct{})}
+	p.kept = slices.Insert(p.kept[:min(len(p.kept), mostKept-1)], 0, now)
 	go func() {
 		defer close(now.ended)
 		defer stop(nil)
@@ -127,24 +125,24 @@ func (p *pacer) begin(what string, rate selection.Rate, do func(context.Context,
 
 // end ends a change early, and waits for that.
 func (p *paced) end(why string) {
-	if p != nil {
-		p.stop(errors.New(why))
-		<-p.ended
-	}
+	p.stop(errors.New(why))
+	<-p.ended
 }
 
 func (p *pacer) close() {
 	p.mu.Lock()
 	p.closed = true
 	p.mu.Unlock()
-	p.last().end("the web UI was shut down")
+	for _, change := range p.newestFirst() {
+		change.end("the web UI was shut down")
+	}
 }
 
 // beginPaced begins a change with a rate. It is logged at both ends, since its process may die in between.
 func (r *request) beginPaced(w http.ResponseWriter, d *deed, t *target, rate selection.Rate) error {
 	h, entry := r.h, r.entry(d, t)
 	entry.Target += ", at " + rate.String()
-	_, err := h.pacer.begin(d.Verb+" "+t.What, rate, func(ctx context.Context, p *paced) (err error) {
+	change, err := h.pacer.begin(d.Verb+" "+t.What, rate, func(ctx context.Context, p *paced) (err error) {
 		begun := entry
 		begun.Target += ", begun"
 		h.record(ctx, begun, nil)
@@ -156,13 +154,14 @@ func (r *request) beginPaced(w http.ResponseWriter, d *deed, t *target, rate sel
 	if err != nil {
 		return err
 	}
-	return r.goTo(w, nil) // the overview refreshes itself
+	return r.goTo(w, url.Values{"result": {change.ID}}) // the overview refreshes itself
 }
 
-// stopPaced ends the change that the form names, unless it has ended.
+// stopPaced ends the change that the form names, unless it has ended. It claims no ticket: a second stop changes
+// nothing, and the first has to work while the database is unreachable.
 func (r *request) stopPaced(w http.ResponseWriter) error {
-	if p := r.h.pacer.last(); p != nil && p.ID == r.Get("change") {
+	if p := r.h.pacer.find(r.Get("change")); p != nil {
 		p.end("stopped by " + r.operator())
 	}
-	return r.goTo(w, nil)
+	return r.goTo(w, url.Values{"result": {r.Get("change")}})
 }

@@ -1,11 +1,8 @@
 package monitor
 
 import (
-	"crypto/sha256"
-	"fmt"
 	"net/http"
 	"strings"
-	"time"
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
@@ -14,22 +11,28 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// receivers returns the executions that a message is for.
-func (r *request) receivers(d *deed) (*target, error) {
-	f, kind := r.h.fleet, strings.TrimSpace(r.Get("kind"))
-	var data store.Object
+// message returns what the operator has typed into the question. It returns nothing for the question itself.
+func (r *request) message() (kind string, data store.Object, err error) {
+	if r.Get("sure") == "" {
+		return "", data, nil
+	}
 	if text := r.Get("data"); strings.TrimSpace(text) != "" {
-		var err error
 		if data, err = selection.ParseData(text); err != nil {
-			return nil, badRequest("Nothing was sent: %v.", err)
+			return "", data, badInputf("Nothing was sent: %v.", err)
 		}
 	}
-	if kind == "" && r.Get("sure") != "" {
-		return nil, badRequest("Nothing was sent: the message needs a kind.")
+	if kind = strings.TrimSpace(r.Get("kind")); kind == "" {
+		return "", data, badInputf("Nothing was sent: the message needs a kind.")
 	}
-	var opts []fleet.SendOption
-	if sure := r.Get("sure"); strings.ContainsAny(sure, "0123456789") { // it has the question's time: a second click sends nothing
-		opts = append(opts, fleet.Once(fmt.Sprintf("operator-%x", sha256.Sum256(fmt.Appendf(nil, "%q %q %s", sure, kind, data.Raw())))))
+	return kind, data, nil
+}
+
+// receivers returns the executions that a message is for.
+func (r *request) receivers(d *deed) (*target, error) {
+	f := r.h.fleet
+	kind, data, err := r.message()
+	if err != nil {
+		return nil, err
 	}
 	id := r.Get("id")
 	if id == "" {
@@ -44,7 +47,7 @@ func (r *request) receivers(d *deed) (*target, error) {
 		if err != nil {
 			return nil, err
 		}
-		return r.selected(d, q, targets, q.Sending(f, kind, data, opts...))
+		return r.selected(d, q, targets, q.Sending(f, kind, data))
 	}
 	x, err := selection.ByID(r.Context(), f, id)
 	if err != nil {
@@ -64,6 +67,6 @@ func (r *request) receivers(d *deed) (*target, error) {
 	if why := oncall.WhyUnserved(r.Context(), f, x.DefinitionID); why != "" {
 		remarks = append(remarks, why)
 	}
-	return &target{What: x.DefinitionID + " " + id, Remarks: remarks, sure: fmt.Sprint(sure, "@", time.Now().UnixMicro()), executions: []string{id},
-		do: toAll(selection.Executions{}.Sending(f, kind, data, opts...), []store.Summary{x.Summary})}, nil
+	return &target{What: x.DefinitionID + " " + id, Remarks: remarks, sure: sure, executions: []string{id},
+		do: toAll(selection.Executions{}.Sending(f, kind, data), []store.Summary{x.Summary})}, nil
 }

@@ -137,13 +137,18 @@ func (r *request) tickedJobs(d *deed) (*target, error) {
 	t := &target{
 		What:       words.Number(store.Count{N: preview.Changed}, "job"),
 		Splits:     preview.Breakdown.Splits(),
-		Named:      preview.IDs,
 		Remarks:    preview.Remarks(),
 		Risks:      preview.Risks,
 		None:       preview.Changed == 0,
 		executions: preview.IDs,
 	}
 	t.asks = len(t.Remarks) > 0
+	if d.asks || t.asks {
+		isCounted := func(row *joblist.Row) bool { return q.Only(row) && preview.Counted.Has(action.Verb, *row) }
+		if t.Jobs, err = r.jobsAskedAbout(preview.IDs, isCounted); err != nil {
+			return nil, err
+		}
+	}
 	if r.Get("sure") == "" && !t.None { // the answer is about no other ids
 		r.values.Set("counted", preview.Counted.String())
 		r.values["job"] = slices.DeleteFunc(r.values["job"], func(text string) bool {

@@ -24,7 +24,7 @@ function sync(to, from) {
 }
 
 const address = new URL(location.href);
-const saidOnce = ["did", "n", "left", "new", "risk", "unrecorded"];
+const saidOnce = ["did", "n", "left", "new", "risk", "unrecorded", "again"];
 if (saidOnce.some(name => address.searchParams.has(name))) {
   saidOnce.forEach(name => address.searchParams.delete(name));
   history.replaceState(null, "", address);
@@ -76,21 +76,46 @@ if (live) {
     if (pulse.textContent !== text) pulse.textContent = text;
   };
 
-  // Rows must not change under somebody who has ticked some, or is about to click one.
+  // Nothing changes under somebody who has ticked rows, is on the way to a control, or has pressed one. A form that was
+  // sent also has to keep its ticket, by which the server knows a second click.
   let pointedAt = -Infinity;
-  live.addEventListener("pointermove", event => {
-    if (event.target.closest(".rows")) pointedAt = performance.now();
-  });
-  const isInUse = () => performance.now() - pointedAt < 2 * every ||
-    live.querySelector(".tick :checked, .rows :is(a, button, input):is(:hover, :focus-visible)");
+  let isLeaving = false;
+  for (const type of ["pointermove", "pointerdown"]) {
+    live.addEventListener(type, event => {
+      if (event.target.closest(".rows, a, form, :is(table, ol, ul, .head, .paced):has(button)")) pointedAt = performance.now();
+    });
+  }
+  live.addEventListener("submit", () => { isLeaving = true; });
+  addEventListener("pageshow", () => { isLeaving = false; });
+  const controls = ":is(a, button, input, summary)";
+  const isInUse = () => isLeaving || performance.now() - pointedAt < 2 * every ||
+    live.querySelector(`.tick :checked, ${controls}:focus-visible`);
+
+  // meaningOf returns where a control is, and what it does.
+  const meaningOf = control => {
+    const { x, y } = control.getBoundingClientRect();
+    const fields = control.form ? [...new FormData(control.form)] : [];
+    return JSON.stringify([control.isConnected, x, y, control.href, control.name, control.value, fields]);
+  };
+
+  // update changes the page, unless that would move or change the control on which the pointer rests. The browser draws
+  // nothing between a change and its reversal.
+  const update = next => {
+    const control = live.querySelector(`${controls}:hover`);
+    const meant = control && meaningOf(control);
+    const before = control && live.cloneNode(true);
+    sync(live, next);
+    if (!control || meaningOf(control) === meant) return true;
+    sync(live, before);
+    return false;
+  };
 
   let since = new Date();
   const load = async () => {
     const answer = await fetch(address, { signal: AbortSignal.timeout(10000) });
     if (!answer.ok) throw new Error(answer.status);
     const page = new DOMParser().parseFromString(await answer.text(), "text/html");
-    if (isInUse()) return;
-    sync(live, page.querySelector("[data-live]"));
+    if (isInUse() || !update(page.querySelector("[data-live]"))) return say("held", "Paused");
     since = new Date();
     say("live", "Live");
   };

@@ -42,7 +42,8 @@ func hashOf(text string) uint64 {
 	return binary.BigEndian.Uint64(sum[:])
 }
 
-func (r Roster) has(v Verb, job joblist.Row) bool {
+// Has reports whether the preview of a verb has counted a job.
+func (r Roster) Has(v Verb, job joblist.Row) bool {
 	entry := entryOf(v, job)
 	if _, found := slices.BinarySearch(r, entry); found || !job.IsRun {
 		return found
@@ -50,13 +51,21 @@ func (r Roster) has(v Verb, job joblist.Row) bool {
 	// The run may have been counted before it began.
 	if v == Cancel && job.IsReusable {
 		job.IsRun = false
-		return r.has(v, job)
+		return r.Has(v, job)
 	}
+	return slices.ContainsFunc(r.at(job.ID), func(e uint64) bool { return e&notBegun != 0 })
+}
+
+// HasID reports whether a job was counted at an id.
+func (r Roster) HasID(id string) bool { return len(r.at(id)) > 0 }
+
+// at returns the entries of an id.
+func (r Roster) at(id string) Roster {
 	const perID = 1 << (timeBits + 1)
-	first := entry - entry%perID
+	first := (hashOf(id) >> (64 - idBits)) * perID
 	from, _ := slices.BinarySearch(r, first)
 	to, _ := slices.BinarySearch(r, first+perID)
-	return slices.ContainsFunc(r[from:to], func(e uint64) bool { return e&notBegun != 0 })
+	return r[from:to]
 }
 
 // String encodes the roster for a form, in about eight characters per job.
@@ -92,7 +101,7 @@ func ParseRoster(text string) (_ Roster, ok bool) {
 // refusalOfUncounted returns why a confirmation does not cover a job, or "".
 func (w *work) refusalOfUncounted(job joblist.Row) string {
 	switch {
-	case w.Counted != nil && !w.Counted.has(w.Verb, job):
+	case w.Counted != nil && !w.Counted.Has(w.Verb, job):
 		return "it was not counted when you were asked"
 	case w.Counted == nil && !w.Asked.IsZero() && job.SentAt.After(w.Asked):
 		return "it began after you were asked"

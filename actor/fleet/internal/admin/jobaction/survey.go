@@ -64,7 +64,7 @@ func (a Action) Uncounted(ctx context.Context, ids []string, counted Roster) (ma
 	uncounted := make(map[string]bool)
 	err := a.newWork().eachBatchAtAll(ctx, ids, func(_ context.Context, groups []joblist.Group) error {
 		for _, g := range groups {
-			if slices.ContainsFunc(g.Selected, func(job joblist.Row) bool { return !counted.has(a.Verb, job) }) {
+			if slices.ContainsFunc(g.Selected, func(job joblist.Row) bool { return !counted.Has(a.Verb, job) }) {
 				uncounted[g.ID] = true
 			}
 		}

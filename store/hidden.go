@@ -79,10 +79,33 @@ func (b bridge) PrepareDelete(ctx context.Context, x *Execution, sparesFailedJob
 	return b.s.prepareDelete(ctx, x, sparesFailedJobs)
 }
 
+// AddWakes lets the write of a drop or a deletion send events in its own transaction. They may be stored more than once.
+func (b bridge) AddWakes(w *Write, wakes []Send) error {
+	if len(wakes) == 0 {
+		return nil
+	}
+	rows, size, err := b.s.limits.encodeSends(nil, wakes)
+	if err != nil {
+		return err
+	}
+	w.size += int32(size)
+	if w.victim != nil {
+		w.victim.Wakes = rows
+		return nil
+	}
+	w.encoded.Plain.Sends = rows
+	w.sends = new(appendEntries(nil, wakes, rows))
+	return nil
+}
+
 // DeleteWith is like [Store.Delete], but does not search the backlog for due events. It removes those with the given sequence
-// numbers instead.
-func (b bridge) DeleteWith(ctx context.Context, x *Execution, events []int64, sparesFailedJobs bool) error {
-	if gone, err := cleanup.DeleteWith(ctx, b.s.tables(), victimOf(x, sparesFailedJobs), events); gone || err != nil {
+// numbers instead. The wakes are as for AddWakes.
+func (b bridge) DeleteWith(ctx context.Context, x *Execution, events []int64, sparesFailedJobs bool, wakes ...Send) (err error) {
+	victim := victimOf(x, sparesFailedJobs)
+	if victim.Wakes, _, err = b.s.limits.encodeSends(nil, wakes); err != nil {
+		return err
+	}
+	if gone, err := cleanup.DeleteWith(ctx, b.s.tables(), victim, events); gone || err != nil {
 		return err
 	}
 	return &ConflictError{ID: x.ID, Expected: x.Version}

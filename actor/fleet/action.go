@@ -192,8 +192,8 @@ func (a Action) Narrow(q store.ListQuery) store.ListQuery {
 // is cancelled, it no longer counts as queued, and its parked start is removed.
 //
 // No change begins after ctx has ended. A change that has begun gets one more second to finish. If it does not, the
-// error matches [store.ErrOutcomeUnknown], and the change may still be stored. This applies to the other operator
-// methods too, such as [Fleet.Terminate], [Fleet.Replay] and [Fleet.Pause].
+// error matches [store.ErrOutcomeUnknown], and the change may still be stored. A change that an outage stops halfway has
+// that error too. This applies to the other operator methods, such as [Fleet.Terminate], [Fleet.Replay] and [Fleet.Pause].
 func (f *Fleet) Do(ctx context.Context, a Action, it store.Summary) error {
 	if plan := actions[a].plan; plan != nil {
 		return f.mender().Do(ctx, plan, it)
@@ -298,12 +298,11 @@ func (f *Fleet) doEach(ctx context.Context, a Action, found []store.Summary, wai
 				applies, err = f.doIfApplies(ctx, a, it, waiting[it.ID], deleter)
 				return err
 			})
-			hasChangedSince := errors.Is(err, store.ErrConflict) || errors.Is(err, store.ErrNotFound)
 			mu.Lock()
 			defer mu.Unlock()
 			if err == nil && applies {
 				n++
-			} else if !hasChangedSince {
+			} else if !overtime.IsOvertaken(err) {
 				failure = overtime.Graver(failure, err)
 			}
 			return nil

@@ -27,6 +27,9 @@ type Victim struct {
 	Receipt string
 	// SparesFailedJobs lets the earlier jobs of its id stay if they have failed.
 	SparesFailedJobs bool
+	// Wakes are sent in the same transaction if it is gone, so that no failure can keep its owner from hearing of that.
+	// A second copy of the transaction sends them again.
+	Wakes []plan.Send
 
 	moved          int64          // when it finished, for retention
 	events, spawns []engine.Value // numbers of what waits for it, and of children to create
@@ -121,6 +124,13 @@ var (
 	deleteSpawns   = deleteGoneIf("spawns", "seq", `(parent_id IN (SELECT w.id FROM w)) IS TRUE`)
 )
 
+var sendWakesIfGone = plan.NewText("send", `WITH w(definition,id,slot,due,event) AS (VALUES {(?,?,?,?,?)})`+
+	` INSERT INTO quorate_inbox(definition_id,execution_id,slot,due,event) SELECT w.definition,w.id,w.slot,w.due,w.event`+
+	` FROM w WHERE (SELECT 1 FROM executions e WHERE e.id=w.id LIMIT 1) IS NULL`)
+
+// inboxChannel is store.InboxChannel.
+const inboxChannel = "quorate_inbox"
+
 // dialects is a statement in each of them.
 type dialects [2]*plan.Text
 
@@ -167,7 +177,7 @@ func planRemoval(db DB, victims []*Victim, extent extent) Removal {
 	executions, events, spawns := rows(deleteExecutions), rows(deleteEvents[extent]), rows(deleteSpawns)
 	received, replies, tokens := rows(deleteReceived), rows(deleteReplies), rows(deleteTokens)
 	marks, unmarks, succeeded := plan.Rows{Text: markSpared}, rows(unmarkSpared), rows(deleteSucceeded)
-	receipts := rows(storeReceipts)
+	receipts, wakes := rows(storeReceipts), plan.Rows{Text: sendWakesIfGone}
 	var ids []engine.Value
 	victims = slices.SortedFunc(slices.Values(victims), func(v, w *Victim) int { return strings.Compare(v.ID, w.ID) }) // as commits lock them
 	for _, v := range victims {
@@ -198,6 +208,9 @@ func planRemoval(db DB, victims []*Victim, extent extent) Removal {
 		for _, seq := range v.spawns {
 			spawns.Args = append(spawns.Args, seq, id)
 		}
+		for _, w := range v.Wakes {
+			wakes.Args = append(wakes.Args, engine.Text(w.Definition), id, engine.Int(plan.Slot(w.Definition, v.ID)), engine.Int(w.Due), engine.Text(w.Event))
+		}
 	}
 	var stmts []engine.Statement
 	for _, rows := range []*plan.Rows{&receipts, &marks, &executions, &unmarks, &succeeded} {
@@ -207,9 +220,12 @@ func planRemoval(db DB, victims []*Victim, extent extent) Removal {
 		own := plan.Rows{Text: text[traits.Dialect], Args: ids}
 		stmts = own.Emit(stmts, &traits)
 	}
-	for _, rows := range []*plan.Rows{&events, &spawns, &received, &replies, &tokens} {
+	for _, rows := range []*plan.Rows{&events, &spawns, &received, &replies, &tokens, &wakes} {
 		stmts = rows.Emit(stmts, &traits)
 	}
 	stmts, sweep := appendTokenSweep(stmts, db, receipts.Len())
+	if n, notifies := db.Engine.(engine.Notifier); notifies && wakes.Len() > 0 {
+		stmts = append(stmts, n.Notification(inboxChannel))
+	}
 	return Removal{stmts, executions, sweep}
 }

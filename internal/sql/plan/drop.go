@@ -41,6 +41,7 @@ var (
 // addDrops adds the rows that remove w's events and store its reply, if it has one. A drop with both a basis and a
 // reply depends on that reply having been stored: see isAnswered.
 func (p *Plan) addDrops(w *Write) {
+	p.addSendsOfDrop(w)
 	for _, row := range w.Drops {
 		seq, id, fingerprint := engine.Int(row.Seq), engine.Text(row.Execution), engine.Text(row.Fingerprint)
 		basis := Basis{Version: anyVersion}
@@ -56,6 +57,19 @@ func (p *Plan) addDrops(w *Write) {
 			}
 		}
 		p.add(dropEvents, w, seq, id, fingerprint, version, token, engine.Text(requiredReply.Call), engine.Int(requiredReply.Expires))
+	}
+}
+
+// addSendsOfDrop adds the events that announce a drop. They have no token, so a repeated request stores them again.
+func (p *Plan) addSendsOfDrop(w *Write) {
+	text := sqliteOptimistic[sendUnchecked]
+	if p.traits.Dialect == engine.PostgreSQL {
+		text = postgresOptimistic[sendUnchecked]
+	}
+	for i := range w.Plain.Sends {
+		p.hasSends = true
+		row := w.Plain.Sends[i].row()
+		p.addAs(text, sendUnchecked, w, row[:]...)
 	}
 }
 

@@ -23,7 +23,9 @@ func (p *Plan) assignSeqs(results []engine.Result) {
 	}))
 	for _, s := range [...]statement{sendUnchecked, sendOnce, sendByKind} {
 		p.assign(results, s, func(w *Write) (int, *SeqRange) {
-			if w.Kind != KindSend || w.HasReceipt() || w.IsClaim() || w.hasKindTokens() != (s == sendByKind) {
+			isOfSend := w.Kind == KindSend && !w.HasReceipt() && !w.IsClaim() && w.hasKindTokens() == (s == sendByKind)
+			isOfDrop := w.Kind == KindDrop && s == sendUnchecked
+			if !isOfSend && !isOfDrop {
 				return 0, nil
 			}
 			return len(w.Plain.Sends), &w.Plain.SendSeqs

@@ -16,7 +16,7 @@ func (p *Plan) Topics() []topic.Topic {
 		switch {
 		case onlyWakes, delegatesToAll:
 			return nil
-		case w.Kind == KindSend:
+		case w.Kind == KindSend, w.Kind == KindDrop:
 			sends = w.Plain.Sends
 		case w.Kind == KindCommit && w.SideEffects != nil:
 			sends = w.SideEffects.Sends

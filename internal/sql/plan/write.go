@@ -187,7 +187,7 @@ type Plain struct {
 	Seqs  []int64 // the sequence numbers to acknowledge
 	Drops []Drop
 	Reply *Reply // the reply to the only event in Drops
-	Sends []Send
+	Sends []Send // the events to send, or those that announce the Drops
 	Defer *Deferral
 	Timer Timer  // the timer to delete
 	Step  string // the step to append to the trace

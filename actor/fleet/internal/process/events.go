@@ -42,6 +42,12 @@ func NewSend(definition, id, kind string, data any) (store.Send, error) {
 	return store.Send{DefinitionID: definition, ExecutionID: id, Event: e}, cmp.Or(ErrIfOwn(id), err)
 }
 
+// NewWake returns the event that tells the owner of an execution some news.
+func NewWake(definition, id string, news record.Wake) store.Send {
+	e, _ := store.NewEvent(record.WakeKind, news) // numbers and flags can always be encoded
+	return store.Send{DefinitionID: definition, ExecutionID: id, Event: e, At: inboxrow.UrgentAt}
+}
+
 // Trace gives an event the span of its sender, unless it has one.
 func (p *Process) Trace(ctx context.Context, e *store.Event) {
 	if span := p.Observer.Span(ctx); span.Parent != "" && record.TraceOf(e) == "" {
@@ -156,29 +162,71 @@ func Seqs(events []*store.InboxEntry) (seqs []int64) {
 
 // Drop removes events without a commit. answers has a reply for each call among them, in order.
 func (p *Process) Drop(ctx context.Context, events []*store.InboxEntry, answers []store.Reply) error {
+	return p.DropAndTell(ctx, events, answers, nil)
+}
+
+// DropAndTell is Drop for events that an owner may hold in memory. hasOwner has the numbers of those. The transaction that
+// removes one also wakes its owner, which would otherwise handle it if a second write failed or was never made.
+func (p *Process) DropAndTell(ctx context.Context, events []*store.InboxEntry, answers []store.Reply, hasOwner map[int64]bool) error {
 	if len(answers) > 0 {
 		defer p.forwardReplies(ctx, events)
 	}
-	return overtime.Write(ctx, func() error { return p.drop(ctx, events, answers) })
+	return overtime.Write(ctx, func() error { return p.drop(ctx, events, answers, hasOwner) })
 }
 
-func (p *Process) drop(ctx context.Context, events []*store.InboxEntry, answers []store.Reply) error {
+func (p *Process) drop(ctx context.Context, events []*store.InboxEntry, answers []store.Reply, hasOwner map[int64]bool) error {
 	var writes []*actor.DoneFuture
+	submit := func(op string, w *store.Write, err error, dropped ...*store.InboxEntry) {
+		if err == nil {
+			err = p.addWakes(w, dropped, hasOwner)
+		}
+		writes = append(writes, hidden.Of(p.Store).Submit(ctx, op, w, err))
+	}
 	if len(answers) > 0 {
 		for _, e := range events {
 			if record.IsCall(&e.Event) {
-				writes = append(writes, p.Store.Reply(ctx, e, answers[len(writes)]))
+				w, err := p.Store.Sync().PrepareReply(e, answers[len(writes)])
+				submit("reply", w, err, e)
 			}
 		}
 		events = slices.DeleteFunc(slices.Clone(events), func(e *store.InboxEntry) bool { return record.IsCall(&e.Event) })
 	}
-	_, first := overtime.Await(ctx, p.Store.DropEntries(ctx, events...))
+	answered := answers[:len(writes)]
+	if len(events) > 0 {
+		w, err := p.Store.Sync().PrepareDropEntries(events...)
+		submit("acknowledge", w, err, events...)
+	}
+	var failure error
 	for i, w := range writes {
 		_, err := overtime.Await(ctx, w)
-		first = overtime.Graver(first, err)
-		p.Replies.Check(answers[i].CallID) // another process may have answered first
+		failure = overtime.Graver(failure, err)
+		if i < len(answered) {
+			p.Replies.Check(answered[i].CallID) // another process may have answered first
+		}
 	}
-	return first
+	return failure
+}
+
+// addWakes lets the write that drops some events tell their owners.
+func (p *Process) addWakes(w *store.Write, dropped []*store.InboxEntry, hasOwner map[int64]bool) error {
+	type mailbox struct{ definition, id string }
+	var mailboxes []mailbox
+	seqs := make(map[mailbox][]int64)
+	for _, e := range dropped {
+		if !hasOwner[e.Seq] {
+			continue
+		}
+		at := mailbox{e.DefinitionID, e.ExecutionID}
+		if seqs[at] == nil {
+			mailboxes = append(mailboxes, at)
+		}
+		seqs[at] = append(seqs[at], e.Seq)
+	}
+	var wakes []store.Send
+	for _, at := range mailboxes {
+		wakes = append(wakes, NewWake(at.definition, at.id, record.Wake{Discarded: seqs[at]}))
+	}
+	return hidden.Of(p.Store.Sync()).AddWakes(w, wakes)
 }
 
 // DropFor is Drop for events that take no effect because their execution is x. A read may be old, or come from a server

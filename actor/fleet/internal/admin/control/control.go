@@ -307,13 +307,18 @@ func (o Operator) needsWakeOrTurn(ctx context.Context, definition, id string) (b
 // needsWake reports whether anybody has to hear that an execution has changed. A wake event would stay
 // for ever where its definition is another service's, or retired.
 func (o Operator) needsWake(ctx context.Context, definition, id string) (bool, error) {
+	if isServed, err := o.isServed(ctx, definition); isServed || err != nil {
+		return isServed, err
+	}
+	return o.EventsOf(definition, id).MayBeDue(ctx)
+}
+
+// isServed reports whether a process runs a definition, or this one has it.
+func (o Operator) isServed(ctx context.Context, definition string) (bool, error) {
 	if o.Defines(definition) {
 		return true, nil
 	}
-	if runs, err := o.HasWorkers(ctx, definition); runs || err != nil {
-		return runs, err
-	}
-	return o.EventsOf(definition, id).MayBeDue(ctx)
+	return o.HasWorkers(ctx, definition)
 }
 
 // HasWorkers reports whether a process runs a definition.

@@ -102,8 +102,28 @@ func (o Operator) dropAsDiscarded(ctx context.Context, events []*store.InboxEntr
 // Discard removes events.
 func (o Operator) Discard(ctx context.Context, seqs ...int64) error {
 	return o.changeInParts(ctx, seqs, func(ctx context.Context, waiting, parked []store.InboxEntry) error {
-		return o.discard(ctx, waiting, parked, func(*store.InboxEntry, *store.Execution) bool { return true })
+		hasOwner, err := o.withOwners(ctx, waiting)
+		if err != nil {
+			return err
+		}
+		return o.discard(ctx, waiting, parked, func(*store.InboxEntry, *store.Execution) bool { return true }, hasOwner)
 	})
+}
+
+// withOwners returns the numbers of those waiting events that a worker may hold in memory.
+func (o Operator) withOwners(ctx context.Context, waiting []store.InboxEntry) (map[int64]bool, error) {
+	hasOwner, isServed := make(map[int64]bool), make(map[string]bool)
+	for _, e := range waiting {
+		if _, isKnown := isServed[e.DefinitionID]; !isKnown {
+			served, err := o.isServed(ctx, e.DefinitionID)
+			if err != nil {
+				return nil, err
+			}
+			isServed[e.DefinitionID] = served
+		}
+		hasOwner[e.Seq] = isServed[e.DefinitionID] && e.Event.Kind != record.WakeKind
+	}
+	return hasOwner, nil
 }
 
 // MayGo judges an event by what is stored under its id. x has no version if nothing is.
@@ -120,7 +140,7 @@ func (o Operator) DiscardIf(ctx context.Context, seqs []int64, mayGo MayGo) erro
 			if parked, err = o.decide(ctx, parked, mayGo); err != nil {
 				return err
 			}
-			return o.discard(ctx, waiting, parked, mayGo)
+			return o.discard(ctx, waiting, parked, mayGo, nil) // No owner may hear of a drop that can be skipped.
 		})
 	})
 }
@@ -146,7 +166,8 @@ func (o Operator) decide(ctx context.Context, events []store.InboxEntry, mayGo M
 }
 
 // discard removes events, and tells all who wait for them. It fails with a conflict if one has stayed for its execution's sake.
-func (o Operator) discard(ctx context.Context, waiting, parked []store.InboxEntry, mayGo MayGo) error {
+// The owners of the events in hasOwner are told by the drop itself, and all others afterwards.
+func (o Operator) discard(ctx context.Context, waiting, parked []store.InboxEntry, mayGo MayGo, hasOwner map[int64]bool) error {
 	var all []*store.InboxEntry
 	var answers []store.Reply
 	for _, e := range slices.Concat(waiting, parked) {
@@ -164,7 +185,7 @@ func (o Operator) discard(ctx context.Context, waiting, parked []store.InboxEntr
 			answers = append(answers, replies.CallDiscarded.To(&e.Event))
 		}
 	}
-	dropped := o.Drop(ctx, all, answers)
+	dropped := o.DropAndTell(ctx, all, answers, hasOwner)
 	if dropped != nil && !errors.Is(dropped, store.ErrConflict) {
 		return dropped
 	}
@@ -180,8 +201,8 @@ func (o Operator) discard(ctx context.Context, waiting, parked []store.InboxEntr
 			return err
 		}
 	}
-	hasStayed := func(e store.InboxEntry) bool { return stayed[e.Seq] }
-	err := o.tellOfDiscard(ctx, slices.DeleteFunc(waiting, hasStayed), slices.DeleteFunc(parked, hasStayed))
+	needsNoWord := func(e store.InboxEntry) bool { return stayed[e.Seq] || hasOwner[e.Seq] }
+	err := o.tellOfDiscard(ctx, slices.DeleteFunc(waiting, needsNoWord), slices.DeleteFunc(parked, needsNoWord))
 	if err == nil && len(stayed) > 0 {
 		return dropped
 	}

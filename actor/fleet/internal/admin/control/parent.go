@@ -9,6 +9,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/data/replies"
 	"github.com/quorate/quorate/actor/fleet/internal/effects"
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
+	"github.com/quorate/quorate/actor/fleet/internal/process"
 	"github.com/quorate/quorate/actor/fleet/internal/rules/lifecycle"
 	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/internal/base/ids"
@@ -53,10 +54,14 @@ func (o Operator) Delete(ctx context.Context, it store.Summary, onlyOver bool) e
 	if errors.Is(err, store.ErrInvalidData) {
 		x, _, err = o.salvage(ctx, it.ID, err)
 	}
-	var remembered bool
+	var wakes []store.Send
 	if err == nil {
-		if remembered, err = o.mayBeRemembered(ctx, x); err != nil {
+		isRemembered, err := o.mayBeRemembered(ctx, x)
+		if err != nil {
 			return err
+		}
+		if isRemembered {
+			wakes = append(wakes, process.NewWake(x.DefinitionID, x.ID, record.Wake{}))
 		}
 	}
 	var end []store.Send
@@ -80,18 +85,13 @@ func (o Operator) Delete(ctx context.Context, it store.Summary, onlyOver bool) e
 		return err
 	}
 	listed := &store.Execution{ID: it.ID, Version: it.Version}
-	if err := deleteUntilKnown(ctx, func(ctx context.Context) error { return o.deleteIfThere(ctx, listed) }); err != nil {
+	if err := deleteUntilKnown(ctx, func(ctx context.Context) error { return o.deleteIfThere(ctx, listed, wakes) }); err != nil {
 		return err
 	}
-	// These errors are not wrapped: they must not read as "nothing has happened".
+	// The error is not wrapped: it must not read as "nothing has happened".
 	if len(end) > 0 {
 		if err := o.Deliver(ctx, end...); err != nil {
 			return fmt.Errorf("the execution %q is deleted, but its parent or a caller may not have heard of that; resume %q: %v", it.ID, end[0].ExecutionID, err)
-		}
-	}
-	if remembered {
-		if err := o.Wake(ctx, x.DefinitionID, x.ID); err != nil {
-			return fmt.Errorf("the execution %q is deleted, but a worker may still call a handler for it: %v", it.ID, err)
 		}
 	}
 	return nil
@@ -172,8 +172,11 @@ func (o Operator) loadOrNil(ctx context.Context, id string) (*store.Execution, e
 }
 
 // deleteIfThere is the store's Delete for a change that may be repeated, so a missing execution is no error.
-func (o Operator) deleteIfThere(ctx context.Context, x *store.Execution) error {
+func (o Operator) deleteIfThere(ctx context.Context, x *store.Execution, wakes []store.Send) error {
 	w, err := hidden.Of(o.Store.Sync()).PrepareDelete(ctx, x, o.SparesFailedJobs)
+	if err == nil {
+		err = hidden.Of(o.Store.Sync()).AddWakes(w, wakes)
+	}
 	if err == nil {
 		o.Store.Sync().Apply(ctx, []*store.Write{w}, func(_ int, result error) { err = result })
 	}

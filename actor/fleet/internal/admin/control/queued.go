@@ -92,14 +92,24 @@ func (o Operator) DeleteQueued(ctx context.Context, listed store.Summary, q *que
 		return nil
 	}))
 	s.Commit.Take(q.First) // else it would not notice that another has deleted it
+
+	// The owner may hold the events in memory, so each of the two writes tells it which are gone.
+	isServed, err := o.isServed(ctx, x.DefinitionID)
+	s.Check(err)
+	allGone := record.Wake{Discarded: seqs, Deleted: true}
+	var wakes []store.Send
+	if isServed {
+		s.Wake(x.DefinitionID, x.ID, record.Wake{Discarded: []int64{q.First.Seq}, Deleted: true})
+		wakes = append(wakes, process.NewWake(x.DefinitionID, x.ID, allGone))
+	}
 	if err := o.commitStep(ctx, s); err != nil {
 		return err
 	}
-	err := o.retryConflicts(ctx, func() error { // its owner may mark it as reusable
+	err = o.retryConflicts(ctx, func() error { // its owner may mark it as reusable
 		x, err := o.Store.Load(ctx, x.ID).Await(ctx)
 		if err == nil && x.Outcome == record.Deleted { // else a later send has begun the next run
 			err = deleteUntilKnown(ctx, func(ctx context.Context) error {
-				return hidden.Of(o.Store.Sync()).DeleteWith(ctx, x, seqs, o.SparesFailedJobs)
+				return hidden.Of(o.Store.Sync()).DeleteWith(ctx, x, seqs, o.SparesFailedJobs, wakes...)
 			})
 		}
 		if errors.Is(err, store.ErrNotFound) {
@@ -107,12 +117,12 @@ func (o Operator) DeleteQueued(ctx context.Context, listed store.Summary, q *que
 		}
 		return err
 	})
-	if err == nil { // the owner may hold the events in memory
+	if err == nil && !isServed { // a worker may have started meanwhile
 		events := make([]store.InboxEntry, len(seqs))
 		for i, seq := range seqs {
 			events[i] = store.InboxEntry{Seq: seq, Send: store.Send{DefinitionID: x.DefinitionID, ExecutionID: x.ID}}
 		}
-		err = o.tellOwners(ctx, events, func(seqs []int64) record.Wake { return record.Wake{Discarded: seqs, Deleted: true} })
+		err = o.tellOwners(ctx, events, func([]int64) record.Wake { return allGone })
 	}
 	if err != nil {
 		// Not wrapped: it must not read as "nothing has happened".

@@ -4,7 +4,6 @@ package mending
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"slices"
 	"sync"
@@ -104,7 +103,7 @@ func (m Mender) DoAll(ctx context.Context, a Action, list []store.Summary) (n in
 		for _, err := range m.carryOut(ctx, plans) {
 			if err == nil {
 				n++
-			} else if !errors.Is(err, store.ErrConflict) && !errors.Is(err, store.ErrNotFound) {
+			} else if !overtime.IsOvertaken(err) {
 				first = overtime.Graver(first, err)
 			}
 		}
@@ -137,8 +136,8 @@ func (m Mender) carryOut(ctx context.Context, plans []Plan) []error {
 // finish does what follows the replay of a plan's events, if it has any.
 func (p Plan) finish(ctx context.Context) error {
 	err := overtime.Change(ctx, p.do)
-	if isHalfDone := err != nil && ctx.Err() != nil && len(p.replay) > 0; isHalfDone {
-		return overtime.Uncertain(err)
+	if len(p.replay) > 0 {
+		return overtime.AfterWrite(ctx, err)
 	}
 	return err
 }

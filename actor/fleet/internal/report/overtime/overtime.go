@@ -7,6 +7,8 @@
 //
 // So a change that has not begun to write stops with its context. One that has begun gets a short overtime. If that is
 // not enough, its first write is withdrawn if it is still queued. Otherwise the error says that the outcome is unknown.
+//
+// It says so too if any other failure, such as an outage, stops a change between two of its writes.
 package overtime
 
 import (
@@ -17,6 +19,7 @@ import (
 	"github.com/quorate/quorate/actor"
 	"github.com/quorate/quorate/internal/base/failure"
 	"github.com/quorate/quorate/internal/base/retry"
+	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -37,7 +40,7 @@ type change struct{ extension }
 // Change makes one change. The function must pass the context that it gets to [Write] or [Submit] for each write. If ctx
 // is that of a change already, the function becomes a part of that change.
 func Change(ctx context.Context, do func(context.Context) error) error {
-	if _, isPart := ctx.(*change); isPart || ctx.Done() == nil {
+	if _, isPart := ctx.(*change); isPart {
 		return do(ctx)
 	}
 	if ctx.Err() != nil {
@@ -47,12 +50,32 @@ func Change(ctx context.Context, do func(context.Context) error) error {
 	defer c.start()()
 	err := do(c)
 	c.mu.Lock()
-	wasCutShort := err != nil && ctx.Err() != nil && c.mayBeApplied
+	hasWritten := c.mayBeApplied
 	c.mu.Unlock()
-	if wasCutShort {
-		return Uncertain(failure.WithEnd(ctx, err))
+	if hasWritten {
+		return AfterWrite(ctx, err)
 	}
 	return err
+}
+
+// AfterWrite returns the error of a change that has failed with err after one of its writes may have had an effect. The
+// verdict in err is only that of the last request.
+func AfterWrite(ctx context.Context, err error) error {
+	switch {
+	case err == nil:
+		return nil
+	case ctx.Err() != nil:
+		return Uncertain(failure.WithEnd(ctx, err))
+	case IsOvertaken(err): // The change has stopped at a known point.
+		return Partial(err)
+	}
+	return Uncertain(err)
+}
+
+// IsOvertaken reports whether a change has failed only because somebody else has changed or deleted its execution.
+func IsOvertaken(err error) bool {
+	hasMoved := errors.Is(err, store.ErrConflict) || errors.Is(err, store.ErrNotFound)
+	return hasMoved && !errors.Is(err, engine.ErrOutcomeUnknown)
 }
 
 // Write makes a write of a change. It refuses a first write if the caller has given up. Outside of a change, as in a
@@ -189,10 +212,22 @@ func Partial(err error) error {
 	return err
 }
 
-// Graver returns the error to report of two. That is the first one, unless only the second leaves an outcome unknown.
+// Graver returns the error to report of two. That is the first one, unless the second admits that more has happened.
 func Graver(first, second error) error {
-	if first == nil || errors.Is(second, engine.ErrOutcomeUnknown) && !errors.Is(first, engine.ErrOutcomeUnknown) {
+	if gravityOf(second) > gravityOf(first) {
 		return second
 	}
 	return first
+}
+
+func gravityOf(err error) int {
+	switch {
+	case err == nil:
+		return 0
+	case errors.Is(err, engine.ErrOutcomeUnknown):
+		return 3
+	case errors.Is(err, engine.ErrNotApplied):
+		return 1
+	}
+	return 2
 }

@@ -95,6 +95,7 @@ type Erasure struct {
 	db       cleanup.DB
 	caller   *caller // nil unless the application's code in a fleet has called it
 	removed  cleanup.Removed
+	hasTold  bool             // a parent or a caller has heard of the erasure
 	noted    map[string]*note // the ids in quorate_erasing
 	changes  []tables.Logged  // of the audit log
 	left     map[string]bool  // the ids that were reported
@@ -135,7 +136,7 @@ func (e *Erasure) Run(ctx context.Context, db cleanup.DB) (cleanup.Removed, erro
 	if err == nil && e.Target.Prefix {
 		e.reportGeneratedIDs(e.contextOfReports(ctx))
 	}
-	if err != nil && e.removed != (cleanup.Removed{}) && errors.Is(err, engine.ErrNotApplied) {
+	if hasChanged := e.hasTold || e.removed != (cleanup.Removed{}); hasChanged && errors.Is(err, engine.ErrNotApplied) {
 		err = failure.Why(err) // it must not read as "nothing has happened"
 	}
 	if err != nil {

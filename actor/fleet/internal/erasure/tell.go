@@ -60,6 +60,7 @@ func (s *survey) tell(ctx context.Context, v *victim) error {
 		if _, err := overtime.SubmitAlone(ctx, send); err != nil {
 			return err
 		}
+		s.hasTold = true
 	}
 	return nil
 }

@@ -91,8 +91,12 @@ func (s *Store) failedEvents(ctx context.Context, q FailedQuery, condition strin
 	slices.SortFunc(found, func(a, b failedEvent) int { return cmp.Compare(b.seq, a.seq) })
 	wanted := errortext.Kind(q.Error)
 	at := make(map[[2]string]int)
+	isWanted := make(map[string]bool) // by the error, which many events share
 	for _, e := range found[:min(len(found), limit)] {
-		if q.Error != "" && e.group != wanted && ErrorGroup(e.error) != q.Error {
+		if _, known := isWanted[e.error]; !known {
+			isWanted[e.error] = q.Error == "" || e.group == wanted || ErrorGroup(e.error) == q.Error || errortext.Cause(e.error) == q.Error
+		}
+		if !isWanted[e.error] {
 			continue
 		}
 		if q.Contains != "" && !errortext.Contains(e.error, q.Contains) || !strings.HasPrefix(e.execution, q.IDPrefix) {

@@ -150,6 +150,9 @@ const (
 // ErrorGroup normalises an error message by replacing each word that contains a digit with #.
 // Messages that differ only in numbers and ids thus give the same result. Lists and counts use it
 // to group errors.
+//
+// The groups are coarse, because they are stored in an index: a result is cut after 200 bytes, and text
+// without spaces or punctuation is one word. Compare [Execution.Error] before you change a whole group.
 func ErrorGroup(text string) string {
 	var b strings.Builder
 	for text != "" && b.Len() < maxError {

@@ -32,6 +32,10 @@ type JobQuery struct {
 	// the definition, an error or the input, ignoring case, or if it names a label as name=value. If a word is a
 	// number of up to five digits, it is not looked for in the generated part of an id. The search uses no index, so
 	// it reads every job that the other filters select.
+	//
+	// A phrase in quotes matches only those whole words, in that order. "customer: ann" matches only a field of the
+	// input, or a label, with exactly that value. The value ends at the next field or phrase. If the input has no such
+	// field, the text is looked for as a phrase. "..." stands for text that was cut.
 	Text string
 
 	// NewestFirst sorts by time instead of by id, using the end time of finished jobs and the enqueue time of

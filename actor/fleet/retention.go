@@ -42,7 +42,7 @@ import (
 //   - If the waiting event could reuse the id, as with a job or [WithReuse], retention waits until the event is
 //     handled. "quorate purge" skips the execution, unless it finished before the definition had WithReuse.
 //     "quorate delete ID" asks for confirmation, and removes the execution and the event. With filters, "quorate
-//     delete" does so only if they include "-status queued".
+//     delete" does so only if they name its status, as in "-status queued".
 //   - If the waiting event is due and cannot reuse the id, retention waits until the event is handled. The purge and
 //     delete commands remove the execution and the event.
 //   - Timers, including parked timers, and other delayed events do not keep a finished execution from being removed.

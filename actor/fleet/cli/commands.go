@@ -109,8 +109,8 @@ var commands = []command{
 	{name: "resume", args: "[ID...]", does: "continue suspended executions, and retry their failed events now", flags: changeFilters + " rate yes", max: many, writes: true, run: each(fleet.ActionResume, "Resumed")},
 	{name: "delete", args: "[ID...]", does: "remove finished executions, or jobs that wait or are parked", flags: changeFilters + " rate raw yes", max: many, writes: true, run: each(fleet.ActionDelete, "Deleted"),
 		more: "Their events and history are deleted too. To remove only one event, use discard.\n" +
-			"With -status queued, or by id, it also deletes executions that have not started, such as\n" +
-			"parked jobs. By id, it also deletes an execution whose JSON is corrupt. In both cases it\n" +
+			"With -status queued or parked, or by id, it also deletes such executions that have not\n" +
+			"started. By id, it also deletes an execution whose JSON is corrupt. In both cases it\n" +
 			"asks first."},
 	{name: "purge", does: "delete old finished executions at a throttled rate: -finished 30d", flags: filters + " raw yes", writes: true, run: purge,
 		more: "Their parked events stay. It refuses -contains, -step and -state. It cannot separate\nerrors that differ only in a number, and refers you to delete where that matters."},

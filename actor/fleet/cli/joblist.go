@@ -71,7 +71,7 @@ func (c *call) hintAtFlags() {
 func (c *call) hintAtPunctuation() {
 	search := strings.Join(c.args, " ")
 	if plain, differs := joblist.WithoutPunctuation(search); differs {
-		c.note("Quotes and colons are searched for too. To search without them: %s jobs%s %s", c.self, c.repeatFlags(joblist.FilterFlags()), argument(plain))
+		c.note("Phrases and fields must match exactly, and other punctuation is searched for. To search for the words alone: %s jobs%s %s", c.self, c.repeatFlags(joblist.FilterFlags()), argument(plain))
 	}
 }
 

@@ -151,7 +151,7 @@ func TestAFilteredMendReplaysAParkedJobBesideAFailedOne(t *testing.T) {
 	testkit.Slow(t)
 	for filter, want := range map[string][]string{
 		"-prefix parked/job":                {"parked"},
-		"-prefix parked/job -status queued": {"parked"},
+		"-prefix parked/job -status parked": {"parked"},
 		"-definition ship -state parked":    {"parked"},
 		"-prefix parked/job -status failed": {"failed", "parked"},
 	} {

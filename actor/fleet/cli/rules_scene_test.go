@@ -225,7 +225,7 @@ var waysOfActing = []wayOfActing{
 		return s.cliReading(lateYes(meanwhile), verb+" "+s.id)
 	}},
 	{"CLI by filter", "cancel terminate delete retry restart", func(s *workScene, verb string, meanwhile func()) string {
-		line := actionOf(verb) + " -status queued,running,suspended,failed -prefix " + s.id
+		line := actionOf(verb) + " -status scheduled,queued,running,retrying,parked,suspended,failed -prefix " + s.id
 		if k, err := findCommand(actionOf(verb)); err == nil && k.takes("raw") {
 			line += " -raw"
 		}
@@ -252,7 +252,7 @@ var waysOfActing = []wayOfActing{
 		return s.press("do="+verb+"-list&definition="+s.definition, meanwhile)
 	}},
 	{"list of executions", "cancel", func(s *workScene, verb string, meanwhile func()) string {
-		return s.press("do="+verb+"&status=queued,running,suspended&prefix="+url.QueryEscape(s.id), meanwhile)
+		return s.press("do="+verb+"&status=scheduled,queued,running,retrying,parked,suspended&prefix="+url.QueryEscape(s.id), meanwhile)
 	}},
 	{"own page", "cancel terminate delete retry rerun restart", func(s *workScene, verb string, meanwhile func()) string {
 		id := "id=" + url.QueryEscape(s.id)

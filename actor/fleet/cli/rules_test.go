@@ -279,7 +279,7 @@ func TestSuggestedCommandsRepeatNoWorkWithoutAWarning(t *testing.T) {
 func TestTheSuggestedUndoRevivesOnlyThatCancellation(t *testing.T) {
 	testkit.Slow(t)
 	const button = "do=cancel-list&prefix=acme/&state=retrying"
-	for _, command := range []string{"jobs -prefix acme/ -state retrying -contains busy input -cancel", "cancel acme/new", "cancel -status queued -prefix acme/", button} {
+	for _, command := range []string{"jobs -prefix acme/ -state retrying -contains busy input -cancel", "cancel acme/new", "cancel -status retrying -prefix acme/", button} {
 		withWork(t, command, "job", "cancelled", func(s *workScene) {
 			s.id = "acme/new"
 			s.begin("retrying")
@@ -314,7 +314,7 @@ func TestARerunWarnsOfAnInterruptedAttempt(t *testing.T) {
 
 func TestTheSuggestedUndoSaysIfItIsPartial(t *testing.T) {
 	testkit.Slow(t)
-	for _, command := range []string{"cancel acme/work", "cancel -status queued", "jobs -prefix acme/ -cancel -yes"} {
+	for _, command := range []string{"cancel acme/work", "cancel -status retrying,queued", "jobs -prefix acme/ -cancel -yes"} {
 		withWork(t, command, "job", "retrying", func(s *workScene) {
 			s.begin("retrying")
 			s.cli(command, "brings back only some")

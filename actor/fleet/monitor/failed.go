@@ -6,7 +6,9 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet/internal/admin/joblist"
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
+	"github.com/quorate/quorate/actor/fleet/internal/ops/selection"
 	"github.com/quorate/quorate/actor/fleet/internal/tables"
+	"github.com/quorate/quorate/internal/base/errortext"
 	"github.com/quorate/quorate/internal/sql/jobrows"
 	"github.com/quorate/quorate/store"
 )
@@ -16,15 +18,14 @@ import (
 func (h *Handler) failed(ctx context.Context, census joblist.Census, indexed []store.ErrorCount) (groups []failing, err error) {
 	var latest []tables.Failure
 	if census.Sum()[jobrows.Failed].N > 0 {
-		if latest, err = joblist.LatestFailures(ctx, h.fleet.Store().Sync(), lookedAt); err != nil {
+		if latest, err = joblist.LatestFailures(ctx, h.fleet.Store().Sync(), mostGrouped); err != nil {
 			return nil, err
 		}
 	}
 	at := make(map[[2]string]int)
 	listed := make(map[string]int) // executions, by their error in the index
 	for _, row := range latest {
-		row.Error = joblist.BeginningOf(row.Error)
-		key := [2]string{row.Definition, joblist.CauseOf(row.Error)}
+		key := [2]string{row.Definition, errortext.Cause(row.Error)}
 		i, isKnown := at[key]
 		if !isKnown {
 			i, at[key] = len(groups), len(groups)
@@ -34,25 +35,27 @@ func (h *Handler) failed(ctx context.Context, census joblist.Census, indexed []s
 		listed[row.Group]++
 	}
 	slices.SortStableFunc(groups, func(a, b failing) int { return b.N - a.N })
+	var unlisted []store.ErrorCount
 	for _, g := range indexed {
-		rest := failing{Kind: "failed", Error: g.Error, Thing: "execution", Count: g.Count}
-		if n := listed[g.Error]; n > 0 {
-			rest.N, rest.Thing = g.N-n, "other execution"
-		}
-		if rest.N > 0 && record.Causes(g.Error) == nil { // the others are listed by their steps and events
-			groups = append(groups, rest)
+		switch n := listed[g.Error]; {
+		case record.Causes(g.Error) != nil: // these are listed by their steps and events
+		case n == 0:
+			unlisted = append(unlisted, g)
+		case n < g.N:
+			groups = append(groups, failing{Kind: "failed", Error: g.Error, Thing: "other execution", Count: store.Count{N: g.N - n, More: g.More}})
 		}
 	}
-	return groups, nil
+	kinds, err := selection.Executions{}.SplitByKind(ctx, h.fleet, unlisted)
+	for _, k := range kinds {
+		groups = append(groups, failing{Kind: "failed", Error: k.Error, Thing: "execution", Count: k.Count})
+	}
+	return groups, err
 }
 
 func failedLike(row tables.Failure) failing {
-	group := failing{Kind: "failed", DefinitionID: row.Definition, Error: row.Error, Thing: "execution"} // unless it is known to be a job
+	group := failing{Kind: "failed", DefinitionID: row.Definition, Error: errortext.FirstLine(row.Error), Thing: "execution"} // unless it is known to be a job
 	if row.IsRun {
 		group.Thing = "run"
 	}
 	return group
 }
-
-// Cause returns the value of the filter that selects exactly this group among the failed jobs of its definition.
-func (f failing) Cause() string { return joblist.CauseOf(f.Error) }

@@ -150,7 +150,7 @@ func (r *request) query() (q selection.Executions, err error) {
 			return q, badRequest("The state cannot be used: %v.", err)
 		}
 	}
-	return q.At(r.Get("step"), state).Containing(part), err
+	return q.Displaying(q.Status).WithRunningJobs().At(r.Get("step"), state).Containing(part), err
 }
 
 var spacedWord = regexp.MustCompile(`([\s\pZ]*)([^\s\pZ]+)`)

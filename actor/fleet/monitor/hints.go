@@ -95,7 +95,8 @@ func (r *request) readAsMeant(now time.Time) (joblist.Query, joblist.Page, error
 		return q, page, err
 	}
 	wasTyped := r.values.Has("search") || r.values.Has("typed")
-	isInVain := wasTyped && len(page.Rows) == 0
+	// Without its punctuation, a field or a phrase would select other jobs than were asked for.
+	isInVain := wasTyped && len(page.Rows) == 0 && !joblist.IsExact(q.Search)
 	// Only the first page is read both ways, so a search for older jobs has to continue with the filters that were meant.
 	mayFindOlder := isInVain && meantPage.Stopped
 	if len(meantPage.Rows) <= len(page.Rows) && !mayFindOlder {

@@ -39,7 +39,7 @@ func TestPastedTextFindsItsJob(t *testing.T) {
 				lacks(t, page, "?id=gift%2F1")
 			}
 		}
-		wants(t, p.get("?search=order:+2128"), "Nothing matches what you typed", `type="hidden" name="q" value="order 2128"`)
+		wants(t, p.get("?search=[paid]"), "Nothing matches what you typed", `type="hidden" name="q" value="paid"`)
 		wants(t, p.get("?view=list&typed=1&prefix=acme/+"), "?id=acme%2F1", `type="hidden" name="prefix" value="acme/"`)
 		lacks(t, p.get("?search=smtp:+read"), `role="note"`)
 	})
@@ -77,7 +77,7 @@ func TestSearchForAnIDWithPunctuationLeadsToThatID(t *testing.T) {
 func TestOldFiltersSelectNoMoreAndOfferWhatWouldMatch(t *testing.T) {
 	atPost(t, func(t *testing.T, p post) {
 		p.sendOrders()
-		for filter, offered := range map[string]string{"q=order:+2128": "q=order%202128&", "prefix=acme/+": "prefix=acme%2F&"} {
+		for filter, offered := range map[string]string{"q=order:+212": "q=order%20212&", "prefix=acme/+": "prefix=acme%2F&"} {
 			page := p.get("?view=list&" + filter)
 			lacks(t, page, "?id=acme%2F1")
 			wants(t, p.get(linkWith(t, page, offered)), "?id=acme%2F1")

@@ -24,6 +24,8 @@ const (
 	lateAfter = time.Minute
 	// lookedAt bounds what the first view reads of each kind.
 	lookedAt = 1000
+	// mostGrouped is how many parked events it groups by their errors, and how many failed jobs of a definition.
+	mostGrouped = 10_000
 	// fewErrors is how many errors the overview lists at first, so that the charts stay on the first screen.
 	fewErrors = 3
 	// mostErrors is how many it lists on request.
@@ -63,6 +65,9 @@ type failing struct {
 	Thing        string // job, run, event or execution
 	store.Count
 	HasAnyError bool // it stands for all of its definition and kind
+
+	others []string // further definitions with this error
+	size   int      // N, scaled up if that is from a sample
 }
 
 // stuck is something that does not move, and why.
@@ -88,13 +93,14 @@ func (r *request) overview(w http.ResponseWriter) error {
 		return err
 	}
 	o.completeErrors()
+	o.sortOutJobs(o.census)
+	o.mergeErrors()
 	if r.Get("errors") == "all" {
 		o.arrangeErrors()
 	} else {
 		o.keepFirstErrors()
 	}
 	o.sumUp(o.census)
-	o.sortOutJobs(o.census)
 	o.Traffic = r.h.traffic.view()
 	r.Title, r.Page, r.Body = "Overview", "overview", o
 	return r.show(w, http.StatusOK, "overview.html")
@@ -112,7 +118,7 @@ func (r *request) recounted() (overview, error) {
 	return o, nil
 }
 
-// look reads what the first view shows, all of it by indexes, and none of it further than lookedAt. It sends one request
+// look reads what the first view shows, all of it by indexes, and all of it bounded. It sends one request
 // at a time, so the database has worked no longer than the look has taken.
 func (h *Handler) look(ctx context.Context) (_ *overview, err error) {
 	o := new(overview)
@@ -135,7 +141,7 @@ func (h *Handler) look(ctx context.Context) (_ *overview, err error) {
 	if err != nil {
 		return nil, err
 	}
-	parked, err := h.failing(ctx, "parked", store.FailedQuery{})
+	parked, err := h.failing(ctx, "parked", store.FailedQuery{Limit: mostGrouped})
 	if err != nil {
 		return nil, err
 	}
@@ -151,7 +157,7 @@ func (h *Handler) look(ctx context.Context) (_ *overview, err error) {
 	for _, s := range o.Status {
 		o.Steps = append(o.Steps, s.FailingSteps.All()[:min(len(s.FailingSteps.All()), mostFailingSteps)]...)
 		if s.Retrying.N > 0 {
-			more, err := h.failing(ctx, "retrying", store.FailedQuery{Retrying: true, DefinitionID: s.DefinitionID})
+			more, err := h.failing(ctx, "retrying", store.FailedQuery{Retrying: true, DefinitionID: s.DefinitionID, Limit: lookedAt})
 			if err != nil {
 				return nil, err
 			}
@@ -209,7 +215,6 @@ func (o *overview) readLastHour(ctx context.Context, s *store.Store) error {
 
 // failing returns the latest events that have failed, by error.
 func (h *Handler) failing(ctx context.Context, kind string, q store.FailedQuery) (out []failing, err error) {
-	q.Limit = lookedAt
 	groups, more, err := h.fleet.Store().Sync().FailedEvents(ctx, q)
 	for _, g := range groups {
 		out = append(out, failing{

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/internal/base/errortext"
 	"github.com/quorate/quorate/store"
 )
 
@@ -21,6 +22,63 @@ func (o *overview) completeErrors() {
 			o.squareWith(s.DefinitionID, "retrying", s.Jobs.Retrying)
 		}
 	}
+}
+
+// mergeErrors makes one row of an error that several definitions have, and puts the largest rows first.
+func (o *overview) mergeErrors() {
+	var merged []failing
+	places := make(map[[2]string]int)
+	for _, f := range o.Failing {
+		f.size = max(f.size, f.N)
+		key := [2]string{f.Kind, errortext.Kind(f.Error)}
+		switch i, isKnown := places[key]; {
+		case f.HasAnyError || f.DefinitionID == "":
+			merged = append(merged, f)
+		case isKnown:
+			merged[i].add(f)
+		default:
+			places[key] = len(merged)
+			merged = append(merged, f)
+		}
+	}
+	slices.SortStableFunc(merged, func(a, b failing) int { return b.size - a.size })
+	o.Failing = merged
+}
+
+func (f *failing) add(other failing) {
+	plus(&f.Count, other.Count)
+	f.size += other.size
+	f.others = append(f.others, other.DefinitionID)
+	if f.Thing != other.Thing {
+		f.Thing = "event"
+		if f.Kind == "failed" {
+			f.Thing = "execution"
+		}
+	}
+}
+
+// Definitions returns those that have the error.
+func (f failing) Definitions() []string {
+	return slices.Sorted(slices.Values(append([]string{f.DefinitionID}, f.others...)))
+}
+
+// OnlyDefinition returns the value of the filter by definition that selects the row. It is "" if there are several.
+func (f failing) OnlyDefinition() string {
+	if len(f.others) > 0 {
+		return ""
+	}
+	return f.DefinitionID
+}
+
+// Cause returns the value of the filter that selects the row among failed jobs.
+func (f failing) Cause() string { return errortext.Cause(f.Error) }
+
+// EventError returns the value of the filter that selects the row among events. A proxy may refuse a long address.
+func (f failing) EventError() string {
+	if errortext.Brief(f.Error) != errortext.FirstLine(f.Error) {
+		return f.Cause()
+	}
+	return f.Error
 }
 
 // foldedErrors describes the rows behind the link to more errors.
@@ -53,22 +111,22 @@ type errorRow struct {
 	Step  *fleet.FailingStep
 	Group *failing
 
-	urgency    urgency
-	size       int
-	definition string
+	urgency     urgency
+	size        int
+	definitions []string
 }
 
 // Errors returns the rows for the steps and groups, the most urgent first, and then the largest.
 func (o overview) Errors() (rows []errorRow) {
 	for _, step := range o.Steps {
-		row := errorRow{Step: &step, urgency: isRetried, size: step.Runs.N, definition: step.DefinitionID}
+		row := errorRow{Step: &step, urgency: isRetried, size: step.Runs.N, definitions: []string{step.DefinitionID}}
 		if step.Hung {
 			row.urgency = isHalted
 		}
 		rows = append(rows, row)
 	}
 	for _, group := range o.Failing {
-		rows = append(rows, errorRow{Group: &group, urgency: group.urgency(), size: group.N, definition: group.DefinitionID})
+		rows = append(rows, errorRow{Group: &group, urgency: group.urgency(), size: group.size, definitions: group.Definitions()})
 	}
 	slices.SortStableFunc(rows, func(a, b errorRow) int { return cmp.Or(cmp.Compare(a.urgency, b.urgency), b.size-a.size) })
 	return rows
@@ -88,7 +146,9 @@ func (o *overview) keepFirstErrors() {
 	}
 	definitions := make(map[string]bool)
 	for _, row := range rows[shown:] {
-		definitions[row.definition] = true
+		for _, name := range row.definitions {
+			definitions[name] = true
+		}
 	}
 	delete(definitions, "")
 	o.Folded = foldedErrors{Count: len(rows) - shown, Definitions: slices.Sorted(maps.Keys(definitions))}
@@ -131,6 +191,7 @@ func (o *overview) squareWith(definition, kind string, total store.Count) {
 	}
 	for _, f := range own {
 		f.More = total.More || sampled < total.N
+		f.size = int(int64(f.N) * int64(total.N) / int64(sampled))
 	}
 	// The failed executions of handlers are listed by their errors alone.
 	if sampled == 0 && total.N > 0 && kind != "failed" {

@@ -17,7 +17,8 @@ func FirstLine(text string) string {
 }
 
 // Kind returns the first line of text with a # for each word that holds a digit, except status
-// codes. Errors of one kind differ only in ids, addresses, amounts and the like.
+// codes. Errors of one kind differ only in ids, addresses, amounts and the like. A word ends at a
+// letter outside ASCII, since ids rarely have one and many scripts put no space around an id.
 func Kind(text string) string {
 	text = FirstLine(text)
 	var b strings.Builder
@@ -37,10 +38,14 @@ func Kind(text string) string {
 
 // span returns the length of the word, or of the gap between words, at the start of text.
 func span(text string, word bool) int {
-	if n := strings.IndexFunc(text, func(r rune) bool { return word != (unicode.IsLetter(r) || unicode.IsDigit(r)) }); n >= 0 {
+	if n := strings.IndexFunc(text, func(r rune) bool { return word != mayBeInID(r) }); n >= 0 {
 		return n
 	}
 	return len(text)
+}
+
+func mayBeInID(r rune) bool {
+	return unicode.IsDigit(r) || r <= unicode.MaxASCII && unicode.IsLetter(r)
 }
 
 var (

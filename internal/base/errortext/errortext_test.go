@@ -18,7 +18,9 @@ var kinds = map[string]string{
 	"error: 10.0.3.13 is down":            "error: #.#.#.# is down",
 	"decode 12: coupon code 8fa31c90":     "decode #: coupon code #",
 	"\r\n café 7 caf\xe9 \r\ngoroutine 9": "café # caf\xe9",
-	"":                                    "",
+	"订单100支付网关超时":                         "订单#支付网关超时",
+	"คำสั่งซื้อA7ล้มเหลว":                 "คำสั่งซื้อ#ล้มเหลว",
+	"": "",
 }
 
 func TestKind(t *testing.T) {

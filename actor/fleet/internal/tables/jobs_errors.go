@@ -1,6 +1,7 @@
 package tables
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 
@@ -15,7 +16,7 @@ import (
 // Failure is a job or a run that has ended as failed, without its input.
 type Failure struct {
 	Definition string
-	// Error is the beginning of its error. Group is what the index of errors has of that, or "" for an earlier job.
+	// Group is what the index of errors has of its Error, or "" for an earlier job.
 	Error, Group string
 	IsRun        bool
 }
@@ -44,7 +45,7 @@ func (t Jobs) Failures(ctx context.Context, shelves []Shelf, ended []Ended, n in
 			errorIn = record.ErrorOfEarlierJob
 		}
 		for _, row := range query.RowsOf(results[i]) {
-			failures = append(failures, Failure{Definition: definitions[i], Error: errorIn(row.Text(0)), Group: row.Text(1), IsRun: row.Int(2) == 1})
+			failures = append(failures, Failure{Definition: definitions[i], Error: cmp.Or(row.Text(3), errorIn(row.Text(0))), Group: row.Text(1), IsRun: row.Int(2) == 1})
 		}
 	}
 	return failures, err
@@ -57,10 +58,16 @@ func (s Shelf) errors(d engine.Dialect, n int) engine.Statement {
 		Name: "errors of jobs",
 		SQL: `SELECT e.quorate_summary AS summary,` +
 			`(SELECT l.value FROM quorate_labels l WHERE l.execution_id=` + query.InByteOrder(d, "e.id") + ` AND l.name||''='.error') AS error,` +
-			`(SELECT CASE WHEN ` + facts.SQLIsRun(d, "e") + ` THEN 1 ELSE 0 END` + latest + `1) AS is_run` +
-			latest + `?3`,
+			`(SELECT CASE WHEN ` + facts.SQLIsRun(d, "e") + ` THEN 1 ELSE 0 END` + latest + `1) AS is_run,` +
+			longError(d) + ` AS long_error` + latest + `?3`,
 		Args: []engine.Value{query.Bound(s.Definition), engine.Text(s.list), engine.Int(int64(n))},
 	}
+}
+
+// longError is the error of an execution e whose summary may have cut it, and otherwise null. Errors that begin alike
+// may have different causes, but most are short, and spare the database a look into the state.
+func longError(d engine.Dialect) string {
+	return `CASE WHEN ` + sizeOf(d, "e.quorate_summary") + `>200 THEN ` + facts.SQLText(d, "e.data", "error") + ` END`
 }
 
 // errorInSummary reads the column quorate_summary, which has the error last: see store/summary.go.
@@ -73,7 +80,7 @@ func errorInSummary(summary string) string {
 func (e Ended) errors(d engine.Dialect, n int) engine.Statement {
 	return engine.Statement{
 		Name: "errors of jobs",
-		SQL:  `SELECT substr(h.data,1,400) AS beginning` + ofEnding(d) + ` ORDER BY h.finished DESC LIMIT ?3`,
+		SQL:  `SELECT substr(h.data,1,` + query.Instr(d) + `(h.data,',"context":')) AS beginning` + ofEnding(d) + ` ORDER BY h.finished DESC LIMIT ?3`,
 		Args: []engine.Value{query.Bound(e.Definition), engine.Text(e.ending), engine.Int(int64(n))},
 	}
 }

@@ -1,6 +1,7 @@
 package tables
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"strings"
@@ -44,7 +45,7 @@ func (t Labels) NextError(ctx context.Context, after, before string) (string, er
 // ErrorRange selects the executions of a definition whose groups of errors lie between two texts.
 type ErrorRange struct{ Definition, After, Before string }
 
-// Erring is an execution that runs and has an error.
+// Erring is an execution that runs and has an error, which is not cut.
 type Erring struct {
 	store.Summary
 	Group string // of its error
@@ -56,7 +57,8 @@ func heldSQL(d engine.Dialect) string {
 	if d == engine.PostgreSQL {
 		join = `LATERAL (SELECT * FROM executions x WHERE x.id=l.execution_id OFFSET 0) e WHERE`
 	}
-	return `SELECT l.value AS error,e.id AS id,e.version AS version,e.quorate_summary AS summary FROM quorate_labels l CROSS JOIN ` + join +
+	return `SELECT l.value AS error,e.id AS id,e.version AS version,e.quorate_summary AS summary,` + longError(d) + ` AS long_error` +
+		` FROM quorate_labels l CROSS JOIN ` + join +
 		` l.name='.error' AND l.value>? AND l.value<? AND e.definition_id||''=? AND e.quorate_list IN ('RUNNING','RUNNING+')` +
 		` AND ` + facts.SQLIsCurrent(d, "e") + ` ORDER BY l.value LIMIT ?`
 }
@@ -75,7 +77,7 @@ func (t Labels) RunningWithErrors(ctx context.Context, ranges []ErrorRange, limi
 		found[i] = each(query.RowsOf(results[i]), func(row query.Row) Erring {
 			var fields [4]string // as the store writes them; a row of another shape has no position
 			_ = json.Unmarshal([]byte(row.Text(3)), &fields)
-			it := store.Summary{ID: row.Text(1), DefinitionID: ranges[i].Definition, Status: store.StatusRunning, Version: row.Int(2), ActivePath: fields[1], Error: fields[3]}
+			it := store.Summary{ID: row.Text(1), DefinitionID: ranges[i].Definition, Status: store.StatusRunning, Version: row.Int(2), ActivePath: fields[1], Error: cmp.Or(row.Text(4), fields[3])}
 			return Erring{Summary: it, Group: row.Text(0)}
 		})
 	}

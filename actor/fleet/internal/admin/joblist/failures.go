@@ -1,12 +1,9 @@
 package joblist
 
 import (
-	"cmp"
 	"context"
-	"strings"
 
 	"github.com/quorate/quorate/actor/fleet/internal/tables"
-	"github.com/quorate/quorate/internal/base/errortext"
 	"github.com/quorate/quorate/store"
 )
 
@@ -19,26 +16,4 @@ func LatestFailures(ctx context.Context, s *store.Store, n int) ([]tables.Failur
 		return nil, err
 	}
 	return t.Failures(ctx, c.shelves, c.ended, n)
-}
-
-// comparedBytes is how much of two errors tells whether they are alike. Only their beginnings are read, and not equally far.
-const comparedBytes = 150
-
-// CauseOf returns a text that is the same for errors which differ only in ids, amounts and the like. It is never empty.
-func CauseOf(failure string) string {
-	kind := errortext.Kind(BeginningOf(failure))
-	return cmp.Or(strings.Join(strings.Fields(kind), " "), "no error text")
-}
-
-// BeginningOf returns the first line of an error, and ends a long one between two words.
-func BeginningOf(failure string) string {
-	line := errortext.FirstLine(failure)
-	if len(line) <= comparedBytes {
-		return line
-	}
-	line = strings.ToValidUTF8(line[:comparedBytes], "")
-	if end := strings.LastIndexByte(line, ' '); end > 0 {
-		return line[:end]
-	}
-	return line
 }

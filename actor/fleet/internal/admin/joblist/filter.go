@@ -16,12 +16,12 @@ import (
 // filter decides about each row that was read, however it was found.
 type filter struct {
 	Query
-	words []string
+	terms []term
 }
 
 func newFilter(q Query) filter {
 	q.Search = strings.TrimSpace(q.Search)
-	return filter{Query: q, words: strings.Fields(q.Search)}
+	return filter{Query: q, terms: parseSearch(q.Search)}
 }
 
 // isSearch reports whether most rows may be read in vain.
@@ -56,25 +56,19 @@ func (f filter) keeps(row *Row, labels []store.Label) bool {
 		return false
 	case !strings.HasPrefix(row.ID, f.Prefix), slices.ContainsFunc(f.Labels, lacks), !errortext.Contains(row.Error, f.Error):
 		return false
-	case f.Cause != "" && (row.State != jobrows.Failed || CauseOf(row.failure) != f.Cause):
+	case f.Cause != "" && (row.State != jobrows.Failed || errortext.Cause(row.failure) != f.Cause):
 		return false
 	}
 	row.Input = f.shown(row)
-	if len(f.words) == 0 || hasLabel(labels, f.Search) { // a value may have several words
+	if len(f.terms) == 0 || hasLabel(labels, f.Search) { // a value may have several words
 		return true
 	}
 	texts := append([]string{row.ID, row.Definition, row.Error, readable(row.Input)}, row.EarlierErrors...)
-	text := strings.ToLower(strings.Join(texts, "\n"))
-	for _, word := range f.words {
-		isInText := strings.Contains(text, strings.ToLower(word))
-		if isInText && shortNumber.MatchString(word) {
-			isInText = strings.Contains(textWithoutGeneratedIDs(row), word)
-		}
-		if !isInText && !hasLabel(labels, word) {
-			return false
-		}
+	for i := range texts {
+		texts[i] = folded(texts[i])
 	}
-	return true
+	text := strings.Join(texts, "\n")
+	return !slices.ContainsFunc(f.terms, func(t term) bool { return !t.matches(row, labels, text) })
 }
 
 var (

@@ -58,10 +58,11 @@ type Query struct {
 	Labels []store.Label
 	// Error is a part of the last error, in any case.
 	Error string
-	// Cause selects the failed jobs and runs whose error has this [CauseOf].
+	// Cause selects the failed jobs and runs whose error has this [errortext.Cause].
 	Cause string
 	// Search is words that must each be a part of the id, the definition, an error or the input, in any case, or be a label
 	// of the id, as name=value or by its value alone. A number of up to five digits does not match the generated part of an id.
+	// It may also have fields and phrases: see search.go.
 	Search string
 	// Show returns what may be shown and searched of an input, or "". It gets a job's as its event has it. If it is nil, all may.
 	Show func(definition, data string) string

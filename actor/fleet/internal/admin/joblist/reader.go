@@ -143,8 +143,12 @@ func (r *reader) findByIndex(ctx context.Context) (all tables.JobKeys, isAll boo
 	for _, label := range r.filter.Labels {
 		looks = append(looks, look{label: label, isRequired: true})
 	}
-	const mostWords = 4
-	for _, text := range slices.Compact(append([]string{r.filter.Search}, r.filter.words[:min(len(r.filter.words), mostWords)]...)) {
+	const mostTerms = 4
+	texts := []string{r.filter.Search}
+	for _, t := range r.filter.terms[:min(len(r.filter.terms), mostTerms)] {
+		texts = append(texts, t.indexed())
+	}
+	for _, text := range slices.Compact(texts) {
 		looks = append(looks, look{prefix: text})
 		if name, value, isLabel := strings.Cut(text, "="); isLabel {
 			looks = append(looks, look{label: store.Label{Name: name, Value: value}})

@@ -20,8 +20,8 @@ import (
 
 // InState returns a page of the jobs in an open state that q selects, each as the summary of its id. It reads about as
 // many events as a page holds, so the page may be short or empty even if it is not the last. The jobs of each definition
-// come in the order in which they were sent, or with NewestFirst the other way round. keepsError gets the whole last
-// error of each.
+// come in the order in which they were sent, or with NewestFirst the other way round. Each has its whole last error,
+// which keepsError gets too.
 func (r Reader) InState(ctx context.Context, q store.ListQuery, state jobrows.State, keepsError func(string) bool) (page store.Page, err error) {
 	at, err := parsePlace(q.Cursor)
 	if err != nil {
@@ -50,6 +50,7 @@ func (r Reader) InState(ctx context.Context, q store.ListQuery, state jobrows.St
 			isInState := lifecycle.StateOfJob(job.Stored, job.First, time.Now()) == state
 			_, lastError := lifecycle.FailuresOf(job.First)
 			it := job.summaryOfJob()
+			it.Error = lastError
 			if isInState && matches(&q, &it) && keepsError(lastError) {
 				page.Items = append(page.Items, it)
 			}

@@ -97,7 +97,7 @@ func SetPosition(x *store.Execution, p Position) {
 	if p.State.HoldsUp() {
 		number(";failed=", int64(p.Failed))
 		number(";left=", int64(p.Left))
-		x.Error = HeldUpAt(x.DefinitionID, p.Step) + errortext.Storable(errortext.FirstLine(p.Error), 1000)
+		x.Error = HeldUpAt(x.DefinitionID, p.Step) + errortext.Shorten(errortext.FirstLine(p.Error), 1000)
 	}
 	number(VersionMark, x.Version+1)
 	x.ActivePath = string(path)

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/quorate/quorate/internal/base/errortext"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -32,7 +33,7 @@ const (
 
 // NewError returns what is stored of err.
 func NewError(err error) *Error {
-	e := &Error{Text: cut(err.Error(), maxText), original: err}
+	e := &Error{Text: errortext.Shorten(storable(err.Error()), maxText-len("…")), original: err}
 	e.collect(err)
 	for _, sentinel := range commonSentinels {
 		if errors.Is(err, sentinel) {
@@ -111,9 +112,12 @@ func (e *Error) Learn(target error) *Error {
 }
 
 func cut(text string, limit int) string {
-	text = strings.ToValidUTF8(strings.ReplaceAll(text, "\x00", "\uFFFD"), "\uFFFD")
-	if len(text) > limit {
+	if text = storable(text); len(text) > limit {
 		return strings.ToValidUTF8(text[:limit-3], "") + "..."
 	}
 	return text
+}
+
+func storable(text string) string {
+	return strings.ToValidUTF8(strings.ReplaceAll(text, "\x00", "\uFFFD"), "\uFFFD")
 }

@@ -10,6 +10,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/actor/fleet/internal/ops/selection"
 	"github.com/quorate/quorate/internal/sql/inboxrow"
+	"github.com/quorate/quorate/internal/sql/jobrows"
 	"github.com/quorate/quorate/store"
 )
 
@@ -81,6 +82,23 @@ func readAwaited(ctx context.Context, s *store.Store, parent *store.Execution, b
 		awaited = append(awaited, slices.DeleteFunc(rows, func(row store.ChildRow) bool { return row.Position > last || isInline[row.ID] })...)
 	}
 	return awaited[:min(len(awaited), bound)], len(awaited) > bound, nil
+}
+
+// markStates gives the children that are queued for the store the states that other lists display.
+func markStates(ctx context.Context, s *store.Store, children []Row) error {
+	var ids []string
+	for _, child := range children {
+		if child.Status == fleet.StatusQueued {
+			ids = append(ids, child.ID)
+		}
+	}
+	states, err := jobrows.StatesAt(ctx, s, ids)
+	for i, child := range children {
+		if own := states[child.ID]; len(own) > 0 && child.Standing.Phase == "" {
+			children[i].Standing.Phase = string(own[0])
+		}
+	}
+	return err
 }
 
 // These bound the search for starts that have failed.

@@ -13,6 +13,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/ops/runview"
 	"github.com/quorate/quorate/actor/fleet/internal/ops/selection"
 	"github.com/quorate/quorate/actor/fleet/internal/report/words"
+	"github.com/quorate/quorate/internal/sql/jobrows"
 	"github.com/quorate/quorate/store"
 )
 
@@ -58,7 +59,7 @@ func (c Count) Trouble() string {
 	return ""
 }
 
-// String returns the count, as in "5,000+ done", "2 parked" or "9 queued (2 parked)".
+// String returns the count, as in "5,000+ done", "2 parked" or "9 suspended (2 parked)".
 func (c Count) String() string {
 	if trouble := c.Trouble(); trouble != "" {
 		return words.Count(c.Count) + " " + trouble
@@ -83,10 +84,19 @@ type Row struct {
 
 // Trouble returns "parked" or "retrying" where the status would hide that, and otherwise "".
 func (r Row) Trouble() string {
-	if r.Standing.Phase == "" {
+	state := jobrows.State(r.Standing.State())
+	if r.Standing.Phase == "" || state != jobrows.Parked && state != jobrows.Retrying {
 		return ""
 	}
-	return r.Standing.State()
+	return string(state)
+}
+
+// Displayed returns the status by which a list finds the child.
+func (r Row) Displayed() store.Status {
+	if r.Status == fleet.StatusQueued && r.Standing.Phase != "" {
+		return selection.StatusOfJobs(jobrows.State(r.Standing.Phase))
+	}
+	return r.Status
 }
 
 // State returns what the child is called.
@@ -138,6 +148,9 @@ func read(ctx context.Context, f *fleet.Fleet, id string, in *fleet.Inspection, 
 	if err := markFailedStarts(ctx, f.Store().Sync(), children); err != nil {
 		return Summary{}, err
 	}
+	if err := markStates(ctx, f.Store().Sync(), children); err != nil {
+		return Summary{}, err
+	}
 	slices.SortStableFunc(children, byUrgency)
 	shown := children[:min(len(children), mostShown)]
 	troubles := make(map[string]string)
@@ -158,10 +171,10 @@ func read(ctx context.Context, f *fleet.Fleet, id string, in *fleet.Inspection, 
 // count keeps the order of the children between statuses that are equally frequent.
 func count(children []Row, partial bool) (counts []Count) {
 	for _, child := range children {
-		i := slices.IndexFunc(counts, func(c Count) bool { return c.Status == child.Status })
+		i := slices.IndexFunc(counts, func(c Count) bool { return c.Status == child.Displayed() })
 		if i < 0 {
 			i = len(counts)
-			counts = append(counts, Count{child.Status, store.Count{More: partial}, make(map[string]int)})
+			counts = append(counts, Count{child.Displayed(), store.Count{More: partial}, make(map[string]int)})
 		}
 		counts[i].N++
 		if trouble := child.Trouble(); trouble != "" {
@@ -187,7 +200,7 @@ func (r Row) rank() int {
 		return 1
 	case r.Status == store.StatusFailed:
 		return 2
-	case r.Status == fleet.StatusQueued:
+	case r.Status == fleet.StatusQueued && r.Displayed() != store.StatusRunning:
 		return 4
 	case r.Status == store.StatusCancelled:
 		return 5

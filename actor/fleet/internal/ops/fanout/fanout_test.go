@@ -75,13 +75,13 @@ func TestChildrenThatNeedAttentionComeFirst(t *testing.T) {
 					}
 				}
 				s := summaryOf(t, f, "parent", mostCounted)
-				if want := fmt.Sprint(done, " done, 3 queued (1 parked, 1 retrying), 1 failed"); s.Line() != want || s.Remark() != "" {
+				if want := fmt.Sprint(done, " done, 1 parked, 1 retrying, 1 failed, 1 scheduled"); s.Line() != want || s.Remark() != "" {
 					t.Errorf("the summary is %q %q, want %q", s.Line(), s.Remark(), want)
 				}
 				if len(s.Rows) != mostShown || !s.More {
 					t.Fatalf("%d rows, more: %t", len(s.Rows), s.More)
 				}
-				for i, want := range []string{"parked: it parks", "retrying: try later", "failed: it fails", "queued: ", "done: "} {
+				for i, want := range []string{"parked: it parks", "retrying: try later", "failed: it fails", "scheduled: ", "done: "} {
 					if got := s.Rows[i].Standing.String() + ": " + s.Rows[i].Error; got != want {
 						t.Errorf("row %d is %q, want %q", i, got, want)
 					}
@@ -93,9 +93,9 @@ func TestChildrenThatNeedAttentionComeFirst(t *testing.T) {
 
 func TestCountsThatStopSaySo(t *testing.T) {
 	for fates, want := range map[string]string{
-		"succeeds succeeds succeeds waits":                 "3 done, 1 queued",
-		"waits succeeds succeeds succeeds waits fails":     "3+ done, 1+ queued",
-		"succeeds waits waits waits waits waits succeeds ": "3+ queued, 2+ done",
+		"succeeds succeeds succeeds waits":                 "3 done, 1 scheduled",
+		"waits succeeds succeeds succeeds waits fails":     "3+ done, 1+ scheduled",
+		"succeeds waits waits waits waits waits succeeds ": "3+ scheduled, 2+ done",
 	} {
 		fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {
 			spawn(f, strings.Fields(fates))

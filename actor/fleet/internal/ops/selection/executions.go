@@ -7,7 +7,6 @@ import (
 	"context"
 	"errors"
 	"slices"
-	"unicode/utf8"
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
@@ -24,9 +23,10 @@ type Executions struct {
 	// Exact requires Error to be the execution's error to the letter.
 	Exact bool
 
-	// MaxRead ends a search for a step after about so many executions, however few have matched. 0 is no end.
+	// MaxRead ends a search for a step or a job's state after about so many executions, however few have matched. 0 is no end.
 	MaxRead int
 
+	displayed  []store.Status // that an operator has named
 	contains   string
 	step       string
 	state      State
@@ -90,7 +90,7 @@ func (q Executions) Refined() bool {
 
 // isSearch reports whether q looks for what no index has, so that many pages may hold few matches.
 func (q Executions) isSearch() bool {
-	return q.contains != "" || q.hasPosition() || q.seeksCauses()
+	return q.contains != "" || q.hasPosition() || q.seeksJobs() || q.seeksCauses()
 }
 
 func (q Executions) refinesError() bool {
@@ -128,21 +128,27 @@ func (q Executions) Glance(ctx context.Context, f *fleet.Fleet, events int) (pag
 		page, err = q.List(ctx, f)
 		return page, "", err
 	}
-	for {
+	for read := q.Limit; ; read += q.Limit {
 		page, missed, err := hidden.Of(f).Glance(ctx, q.ListQuery, events)
+		if err == nil {
+			page.Items, err = q.keepDisplayed(ctx, f, page.Items)
+		}
 		if missed {
 			remark = "Queued executions may be missing: only " + words.Thousands(events) + " waiting events of each definition were read."
 		}
-		if q.Cursor = page.Next; err != nil || len(page.Items) > 0 || q.Cursor == "" {
+		if q.Cursor = page.Next; err != nil || len(page.Items) > 0 || q.Cursor == "" || q.hasRead(read) {
 			return page, remark, err
 		}
+		q.Limit = min(2*q.Limit, q.PageSize()) // each page goes through the backlog
 	}
 }
 
 // searchPage is how many executions a search for a step reads at a time.
 const searchPage = 500
 
-func (q Executions) hasRead(n int) bool { return q.hasPosition() && q.MaxRead > 0 && n >= q.MaxRead }
+func (q Executions) hasRead(n int) bool {
+	return (q.hasPosition() || q.goesByJobs()) && q.MaxRead > 0 && n >= q.MaxRead
+}
 
 func (q Executions) page(ctx context.Context, f *fleet.Fleet) (store.Page, error) {
 	if q.seeksJobs() {
@@ -152,6 +158,9 @@ func (q Executions) page(ctx context.Context, f *fleet.Fleet) (store.Page, error
 		return store.Page{}, errQueuedByError
 	}
 	page, err := q.stored(ctx, f)
+	if err == nil {
+		page.Items, err = q.keepDisplayed(ctx, f, page.Items)
+	}
 	if err != nil || !q.Refined() {
 		return page, err
 	}
@@ -161,8 +170,7 @@ func (q Executions) page(ctx context.Context, f *fleet.Fleet) (store.Page, error
 			continue
 		}
 		text := it.Error
-		mayBeCut := len(text) > summaryError-utf8.UTFMax
-		if mayBeCut && q.needsWholeError(text) {
+		if mayBeCut(text) && q.needsWholeError(text) {
 			x, err := f.Store().Load(ctx, it.ID).Await(ctx)
 			if errors.Is(err, store.ErrNotFound) || errors.Is(err, store.ErrInvalidData) {
 				continue // an unreadable value never matches
@@ -247,28 +255,44 @@ func (q Executions) Find(ctx context.Context, f *fleet.Fleet, limit int) (found 
 // Count counts the executions that q selects, up to limit.
 func (q Executions) Count(ctx context.Context, f *fleet.Fleet, limit int) (store.Count, error) {
 	q.Limit, q.NewestFirst = limit, false
-	if !q.Refined() {
+	if !q.Refined() && !q.goesByJobs() {
 		return f.Count(ctx, q.ListQuery)
 	}
 	found, more, err := q.Find(ctx, f, limit)
 	return store.Count{N: len(found), More: more}, err
 }
 
-// Errors is [store.Store.Errors] for q, with counts that stop at 1,000.
+// Errors counts the executions that q selects by their kind of error, the largest first. The counts stop at 1,000.
 func (q Executions) Errors(ctx context.Context, f *fleet.Fleet) ([]store.ErrorCount, error) {
+	examples, err := q.errorExamples(ctx, f)
+	return byKind(examples), err
+}
+
+// errorExamples returns what [byKind] adds up.
+func (q Executions) errorExamples(ctx context.Context, f *fleet.Fleet) ([]example, error) {
 	if q.seeksJobs() {
 		return q.errorsByState(ctx, f)
 	}
 	if q.hasQueued() {
 		return nil, errQueuedByError
 	}
+	groups, err := q.errorGroups(ctx, f)
+	if err != nil {
+		return nil, err
+	}
+	return q.examplesOf(ctx, f, groups)
+}
+
+// errorGroups is [store.Store.Errors] for q.
+func (q Executions) errorGroups(ctx context.Context, f *fleet.Fleet) ([]store.ErrorCount, error) {
 	q.Limit, q.NewestFirst = 1000, false
 	counts, err := f.Store().Sync().Errors(ctx, q.ListQuery)
 	if err != nil || !q.Refined() {
 		return counts, err
 	}
 	if q.Error != "" { // they are one group
-		counts = append(counts, store.ErrorCount{Error: store.ErrorGroup(q.Error)})[:1]
+		counts = append(counts, store.ErrorCount{})[:1]
+		counts[0].Error = q.Error
 	}
 	for i := range counts {
 		group := q

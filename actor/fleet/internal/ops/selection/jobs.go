@@ -1,7 +1,6 @@
 package selection
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"slices"
@@ -23,7 +22,7 @@ const (
 
 // seeksJobs reports whether q selects jobs that have not ended by their state.
 func (q Executions) seeksJobs() bool {
-	return q.step == "" && jobrows.State(q.state).IsOpen() && q.hasQueued()
+	return q.step == "" && q.jobState().IsOpen() && q.hasQueued()
 }
 
 // withoutQueued returns q for the stored executions alone.
@@ -33,7 +32,7 @@ func (q Executions) withoutQueued() Executions {
 }
 
 // pageByState is page for a filter that seeks jobs.
-func (q Executions) pageByState(ctx context.Context, f *fleet.Fleet) (store.Page, error) {
+func (q Executions) pageByState(ctx context.Context, f *fleet.Fleet) (page store.Page, err error) {
 	stored := q.withoutQueued()
 	cursor, isAmongJobs := strings.CutPrefix(q.Cursor, amongJobs)
 	if q.Cursor != "" && !isAmongJobs {
@@ -41,7 +40,9 @@ func (q Executions) pageByState(ctx context.Context, f *fleet.Fleet) (store.Page
 		return stored.page(ctx, f)
 	}
 	q.Cursor = cursor
-	page, err := hidden.Of(f).JobsInState(ctx, q.ListQuery, jobrows.State(q.state), q.keepsErrorOfJob)
+	if q.takesJobs(q.jobState()) {
+		page, err = hidden.Of(f).JobsInState(ctx, q.ListQuery, q.jobState(), q.keepsErrorOfJob)
+	}
 	if q.onlyIDs != nil {
 		page.Items = slices.DeleteFunc(page.Items, func(it store.Summary) bool { return !q.onlyIDs[it.ID] })
 	}
@@ -58,22 +59,11 @@ func (q Executions) keepsErrorOfJob(text string) bool {
 	return errortext.Contains(text, q.contains) && (q.Error == "" || q.isError(text))
 }
 
-// errorsByState is Errors for a filter that seeks jobs. No index has their errors, so it reads the first ones.
-func (q Executions) errorsByState(ctx context.Context, f *fleet.Fleet) ([]store.ErrorCount, error) {
+// errorsByState is errorExamples for a filter that seeks jobs. No index has their errors, so it reads the first ones.
+func (q Executions) errorsByState(ctx context.Context, f *fleet.Fleet) ([]example, error) {
 	const mostRead = 10_000
 	found, more, err := q.Find(ctx, f, mostRead)
-	groups := make(map[string]int)
-	for _, it := range found {
-		if it.Error != "" {
-			groups[store.ErrorGroup(it.Error)]++
-		}
-	}
-	var counts []store.ErrorCount
-	for text, n := range groups {
-		counts = append(counts, store.ErrorCount{Error: text, Count: store.Count{N: n, More: more}})
-	}
-	slices.SortFunc(counts, func(a, b store.ErrorCount) int { return cmp.Or(b.N-a.N, strings.Compare(a.Error, b.Error)) })
-	return counts, err
+	return errorsOf(found, more), err
 }
 
 // mayBeJob reports whether a listed execution may stand for jobs that have not ended.
@@ -98,14 +88,14 @@ func jobStates(ctx context.Context, f *fleet.Fleet, list []store.Summary) (map[s
 // state. An action goes to an id, and so to all its jobs.
 func (q Executions) spareOtherJobs(ctx context.Context, f *fleet.Fleet, a fleet.Action, list []store.Summary) (kept []store.Summary, _ error) {
 	endsJobs := a == fleet.ActionCancel || a == fleet.ActionTerminate || a == fleet.ActionDelete
-	if !endsJobs || !q.seeksJobs() {
+	if !endsJobs || !q.goesByJobs() {
 		return list, nil
 	}
 	states, err := jobStates(ctx, f, list)
 	if err != nil {
 		return nil, err
 	}
-	isOther := func(s jobrows.State) bool { return s != jobrows.State(q.state) }
+	isOther := func(s jobrows.State) bool { return !q.takesJobs(s) }
 	for i, load := range loadAll(ctx, f, list) {
 		x, err := load.Await(ctx)
 		isUnreadable := errors.Is(err, store.ErrInvalidData) || errors.Is(err, store.ErrInvalid) // the action decides

@@ -7,14 +7,13 @@ import (
 	"time"
 	"unicode"
 
-	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/actor/fleet/internal/report/words"
 	"github.com/quorate/quorate/internal/base/duration"
 	"github.com/quorate/quorate/store"
 )
 
-// StatusNames are the statuses as operators write them.
-var StatusNames = []string{"queued", "pending", "running", "suspended", "cancelling", "done", "failed", "cancelled"}
+// StatusNames are the statuses as operators write them. They include the states that rows display for jobs.
+var StatusNames = []string{"scheduled", "queued", "pending", "running", "retrying", "parked", "suspended", "cancelling", "done", "failed", "cancelled"}
 
 var britishSpelling = strings.NewReplacer("canceled", "cancelled", "canceling", "cancelling")
 
@@ -23,7 +22,7 @@ func ParseStatuses(text string) ([]store.Status, error) {
 	var statuses []store.Status
 	for name := range strings.FieldsFuncSeq(text, func(r rune) bool { return r == ',' || unicode.IsSpace(r) }) {
 		status := store.Status(strings.ToUpper(britishSpelling.Replace(strings.ToLower(name))))
-		if !status.Valid() && status != record.StatusQueued {
+		if !status.Valid() && !stateOfJobs(status).IsOpen() {
 			if state, err := ParseState(name); err == nil {
 				return nil, fmt.Errorf("%q is a state, not a status: use -state %s", name, state)
 			}

@@ -130,8 +130,8 @@ func (q Executions) Standings(ctx context.Context, f *fleet.Fleet, list []store.
 			if len(states) > 0 && s.Phase == "" {
 				s.Phase = string(states[0])
 			}
-			if q.seeksJobs() && slices.Contains(states, jobrows.State(q.state)) { // another job at its id may have its turn first
-				s.Phase = string(q.state)
+			if q.seeksJobs() && slices.Contains(states, q.jobState()) { // another job at its id may have its turn first
+				s.Phase = string(q.jobState())
 			}
 			all[it.ID] = s
 			if it.Status == fleet.StatusQueued || it.Status.Valid() && !it.Status.Finished() {

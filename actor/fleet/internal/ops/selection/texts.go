@@ -48,7 +48,7 @@ func (t Texts) Frequent() []string {
 		if i == most {
 			return append(lines, "… and "+words.Number(store.Count{N: len(t) - most}, "other text"))
 		}
-		lines = append(lines, words.Thousands(t[text])+" × "+text)
+		lines = append(lines, words.Thousands(t[text])+" × "+errortext.Brief(text))
 	}
 	return lines
 }

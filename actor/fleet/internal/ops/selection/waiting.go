@@ -19,7 +19,7 @@ var (
 	waitingStates = []jobrows.State{jobrows.Parked, jobrows.Retrying, jobrows.Running, jobrows.Queued, jobrows.Scheduled}
 )
 
-// AmongWaiting returns the filters that find those jobs which match q's error or labels, and which q itself misses because
+// AmongWaiting returns the filters that find those jobs which match q's status, error or labels, and which q itself misses because
 // they have not ended. Each reads about most jobs, or all if that is 0. cut tells that more ids than that have the labels.
 func (q Executions) AmongWaiting(ctx context.Context, f *fleet.Fleet, most int) (parts []Executions, cut bool, _ error) {
 	return q.amongWaiting(ctx, f, q.Error != "" || q.contains != "", most)
@@ -28,19 +28,23 @@ func (q Executions) AmongWaiting(ctx context.Context, f *fleet.Fleet, most int) 
 func (q Executions) amongWaiting(ctx context.Context, f *fleet.Fleet, byError bool, most int) (parts []Executions, cut bool, err error) {
 	byLabel := len(q.Labels) > 0
 	allowsQueued := q.impliedStatus || q.allows(fleet.StatusQueued)
-	if !allowsQueued || q.step != "" || !q.FinishedBefore.IsZero() {
+	lacksRunningJobs := !allowsQueued && q.names(store.StatusRunning) && q.takesJobs(jobrows.Running)
+	if !allowsQueued && !lacksRunningJobs || q.step != "" || !q.FinishedBefore.IsZero() {
 		return nil, false, nil
 	}
 	var states []jobrows.State
 	switch {
+	case lacksRunningJobs:
+		states = []jobrows.State{jobrows.Running}
 	case q.seeksJobs() && byLabel:
-		states = []jobrows.State{jobrows.State(q.state)}
-	case q.state != "": // It looks at their errors by itself.
+		states = []jobrows.State{q.jobState()}
+	case q.seeksJobs(), q.state != "": // It looks at their errors by itself.
 	case byError:
 		states = failingStates
 	case byLabel:
 		states = waitingStates
 	}
+	states = slices.DeleteFunc(slices.Clone(states), func(s jobrows.State) bool { return !q.takesJobs(s) })
 	if byLabel && len(states) > 0 {
 		if q.onlyIDs, cut, err = q.labelled(ctx, f, cmp.Or(most, everything)); len(q.onlyIDs) == 0 {
 			return nil, false, err
@@ -68,7 +72,8 @@ func (q Executions) labelled(ctx context.Context, f *fleet.Fleet, most int) (ids
 // ErrorsWithWaiting is [Executions.Errors] with those of the jobs that retry or are parked. cut tells that there are more
 // than about most of those, so that errors may be missing.
 func (q Executions) ErrorsWithWaiting(ctx context.Context, f *fleet.Fleet, most int) (counts []store.ErrorCount, cut bool, err error) {
-	if counts, err = q.Errors(ctx, f); err != nil {
+	examples, err := q.errorExamples(ctx, f)
+	if err != nil {
 		return nil, false, err
 	}
 	parts, cut, err := q.amongWaiting(ctx, f, true, most)
@@ -80,30 +85,13 @@ func (q Executions) ErrorsWithWaiting(ctx context.Context, f *fleet.Fleet, most 
 		if err != nil {
 			return nil, false, err
 		}
-		counts, cut = addErrors(counts, found, more), cut || more
-	}
-	return counts, cut, nil
-}
-
-// addErrors counts the errors of a list too. more tells that the list is not complete.
-func addErrors(counts []store.ErrorCount, list []store.Summary, more bool) []store.ErrorCount {
-	places := make(map[string]int)
-	for i, c := range counts {
-		places[c.Error] = i
-	}
-	for _, it := range list {
-		if it.Error == "" {
-			continue
+		for i := range found {
+			found[i].Error = cmp.Or(q.Error, found[i].Error) // what a filter by error finds is one row
 		}
-		group := store.ErrorGroup(it.Error)
-		if _, known := places[group]; !known {
-			places[group], counts = len(counts), append(counts, store.ErrorCount{Error: group})
-		}
-		c := &counts[places[group]]
-		c.N, c.More = c.N+1, c.More || more
+		examples = append(examples, errorsOf(found, more)...)
+		cut = cut || more
 	}
-	slices.SortStableFunc(counts, func(a, b store.ErrorCount) int { return b.N - a.N })
-	return counts
+	return byKind(examples), cut, nil
 }
 
 // TargetsOfAll returns the targets of several filters, each id once, and the change that applies the action to each

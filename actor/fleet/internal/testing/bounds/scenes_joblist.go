@@ -41,7 +41,7 @@ func listOfJobs() []bound {
 		is("outlines of events", few, 0, "its keys"),
 		is("requests to cancel", 2500, 0, "up to 250 urgent events"),
 		is("cancels at ids", few, 0, "the delayed and urgent events of its ids"),
-		is("errors of jobs", 8000, 0, "the latest 1,000, each with its labels"),
+		is("errors of jobs", 80_000, 0, "the latest 10,000, each with its labels"),
 		is("count on a shelf", 6000, 0, "counts to 1,000"),
 	}
 }

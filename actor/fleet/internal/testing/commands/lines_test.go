@@ -96,7 +96,10 @@ func flagExamples() map[string][]string {
 		"-at":             {"-at 2100-01-01"},
 	}
 	for _, status := range selection.StatusNames {
-		examples["-status"] = append(examples["-status"], "-status "+status)
+		isLikeState := status == "scheduled" || status == "retrying" || status == "parked"
+		if !isLikeState {
+			examples["-status"] = append(examples["-status"], "-status "+status)
+		}
 	}
 	for _, state := range selection.StateNames() {
 		examples["-state"] = append(examples["-state"], "-state "+state)

@@ -1,0 +1,167 @@
+package joblist
+
+import (
+	"bytes"
+	"encoding/json"
+	"regexp"
+	"slices"
+	"strings"
+	"unicode"
+	"unicode/utf8"
+
+	"github.com/quorate/quorate/internal/json/jsontext"
+	"github.com/quorate/quorate/store"
+)
+
+// A search has three kinds of terms, and a row must match all of them:
+//
+//	ann              a word, which may be a part of any text of the row
+//	"pay by card"    a phrase: these whole words, in this order
+//	customer: ann    a field of the input or a label, with this whole value. The value ends at the next field or phrase.
+//
+// Errors have colons too, so a field that the input lacks is looked for as a phrase. Operators paste what a row shows, so
+// the mark of a cut stands for any text.
+
+// term is one of a search.
+type term struct {
+	field, text string
+	isPhrase    bool
+}
+
+var (
+	token   = regexp.MustCompile(`(?:"([^"]+)"|'([^']+)'|[“„]([^“”]+)[“”]|‘([^’]+)’|«([^»]+)»)([:,]?)(?:\s|$)|\S+`)
+	cutMark = regexp.MustCompile(`\.\.\.|…`)
+)
+
+func parseSearch(search string) (terms []term) {
+	tokens := token.FindAllStringSubmatch(search, -1)
+	takesWord := false // the last term is a field whose value may go on
+	for i, m := range tokens {
+		quoted := strings.Join(m[1:6], "")
+		next := term{text: m[0]}
+		name, isName := strings.CutSuffix(m[0], ":")
+		if strings.TrimSpace(quoted) != "" {
+			next = term{text: quoted, isPhrase: true}
+			name, isName = quoted, m[6] == ":"
+		}
+		last := len(terms) - 1
+		switch {
+		case last >= 0 && terms[last].text == "":
+			terms[last].text = next.text
+			takesWord = !next.isPhrase
+		case isName && name != "" && i < len(tokens)-1:
+			terms = append(terms, term{field: name})
+		case takesWord && !next.isPhrase:
+			terms[last].text += " " + next.text
+		default:
+			terms = append(terms, next)
+			takesWord = false
+		}
+	}
+	return terms
+}
+
+// IsExact reports whether a search has a field or a phrase, whose punctuation is meant.
+func IsExact(search string) bool {
+	return slices.ContainsFunc(parseSearch(search), func(t term) bool { return t.field != "" || t.isPhrase })
+}
+
+// indexed returns what may be the prefix of an id, or a label as name=value.
+func (t term) indexed() string {
+	if t.field != "" {
+		return t.field + "=" + t.text
+	}
+	return t.text
+}
+
+// matches gets the texts of the row as [folded] returns them.
+func (t term) matches(row *Row, labels []store.Label, texts string) bool {
+	switch {
+	case hasLabel(labels, t.indexed()):
+		return true
+	case t.field != "":
+		var input bytes.Buffer
+		_ = json.Compact(&input, row.Input) // It stays empty if what may be shown is not JSON.
+		values := valuesOf(input.String(), t.field)
+		if len(values) == 0 {
+			return hasPhrase(texts, t.field+": "+t.text)
+		}
+		// JSON has a comma behind a value.
+		return slices.ContainsFunc(values, func(v string) bool { return isShownAs(v, t.text) || v == strings.TrimSuffix(t.text, ",") })
+	case t.isPhrase:
+		return hasPhrase(texts, t.text)
+	case shortNumber.MatchString(t.text):
+		return strings.Contains(textWithoutGeneratedIDs(row), t.text)
+	}
+	return hasPieces(texts, folded(t.text))
+}
+
+// folded returns a text in lower case, and with its spaces as a browser shows them.
+func folded(text string) string { return strings.ToLower(spaced(text)) }
+
+func spaced(text string) string { return strings.Join(strings.Fields(text), " ") }
+
+// valuesOf returns the values that a field has anywhere in some compact JSON, as a row shows them.
+func valuesOf(data, field string) (values []string) {
+	for name, value := range jsontext.Parts(data) {
+		if name != "" && isShownAs(unquoted(name), field) {
+			values = append(values, unquoted(value))
+		}
+		values = append(values, valuesOf(value, field)...)
+	}
+	return values
+}
+
+func unquoted(value string) string {
+	if strings.HasPrefix(value, `"`) {
+		return jsontext.Unquote(value)
+	}
+	return value
+}
+
+// isShownAs reports whether a text is a value, or the beginning of one with the mark of a cut.
+func isShownAs(value, text string) bool {
+	value, text = spaced(value), spaced(text)
+	beginning, isCut := strings.CutSuffix(strings.ReplaceAll(text, "…", "..."), "...")
+	return value == text || isCut && beginning != "" && strings.HasPrefix(value, beginning)
+}
+
+// hasPieces reports whether a text has a part, in which each mark of a cut may stand for anything.
+func hasPieces(text, part string) bool {
+	pieces := cutMark.Split(part, -1)
+	if strings.TrimSpace(strings.Join(pieces, "")) == "" { // marks alone would match every row
+		return strings.Contains(text, part)
+	}
+	for _, piece := range pieces {
+		var found bool
+		if _, text, found = strings.Cut(text, piece); !found {
+			return false
+		}
+	}
+	return true
+}
+
+// hasPhrase reports whether a text has a phrase that neither begins nor ends within a word.
+func hasPhrase(text, phrase string) bool {
+	phrase = folded(phrase)
+	if cutMark.MatchString(phrase) {
+		return hasPieces(text, phrase)
+	}
+	for from := 0; ; {
+		i := strings.Index(text[from:], phrase)
+		if i < 0 {
+			return false
+		}
+		if start := from + i; !isWithinWord(text, start) && !isWithinWord(text, start+len(phrase)) {
+			return true
+		}
+		from += i + 1
+	}
+}
+
+// isWithinWord is about a place in a text in lower case. Scripts without case often have no spaces, so any place may end a word.
+func isWithinWord(text string, at int) bool {
+	before, _ := utf8.DecodeLastRuneInString(text[:at])
+	after, _ := utf8.DecodeRuneInString(text[at:])
+	return unicode.In(before, unicode.Lower, unicode.Digit) && unicode.In(after, unicode.Lower, unicode.Digit)
+}

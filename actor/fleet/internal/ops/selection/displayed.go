@@ -1,0 +1,83 @@
+package selection
+
+import (
+	"context"
+	"slices"
+	"strings"
+
+	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/internal/sql/jobrows"
+	"github.com/quorate/quorate/store"
+)
+
+// For the store, a job is queued until it ends. But its row displays its state as its status, such as running or parked. A
+// status that an operator names goes by what the row displays.
+
+// Displaying narrows q to the executions whose rows display one of some statuses; nil keeps all.
+func (q Executions) Displaying(statuses []store.Status) Executions {
+	q.Status, q.displayed = nil, statuses
+	for _, s := range statuses {
+		if !s.Valid() {
+			s = fleet.StatusQueued
+		}
+		if !slices.Contains(q.Status, s) {
+			q.Status = append(q.Status, s)
+		}
+	}
+	return q
+}
+
+// StatusOfJobs returns the status that selects the jobs in a state.
+func StatusOfJobs(s jobrows.State) store.Status { return store.Status(strings.ToUpper(string(s))) }
+
+func stateOfJobs(s store.Status) jobrows.State { return jobrows.State(strings.ToLower(string(s))) }
+
+// WithRunningJobs lets the status running select jobs too, which no index of executions finds. The CLI gets those from
+// [Executions.AmongWaiting] instead. Call it before [Executions.At].
+func (q Executions) WithRunningJobs() Executions {
+	if q.names(store.StatusRunning) && !q.hasQueued() {
+		q.Status = append(slices.Clone(q.Status), fleet.StatusQueued)
+	}
+	return q
+}
+
+func (q Executions) names(s store.Status) bool { return slices.Contains(q.displayed, s) }
+
+// jobState returns the one state in which q selects jobs, or "". The status queued has none, since it also selects the
+// first events of handlers.
+func (q Executions) jobState() jobrows.State {
+	ofJobs := slices.DeleteFunc(slices.Clone(q.displayed), func(s store.Status) bool { return !stateOfJobs(s).IsOpen() })
+	if q.state == "" && len(ofJobs) == 1 && ofJobs[0] != fleet.StatusQueued {
+		return stateOfJobs(ofJobs[0])
+	}
+	return jobrows.State(q.state)
+}
+
+// goesByJobs reports whether it depends on the states of an id's jobs whether q selects it.
+func (q Executions) goesByJobs() bool { return q.seeksJobs() || q.displayed != nil && q.hasQueued() }
+
+// takesJobs reports whether q selects the jobs in an open state.
+func (q Executions) takesJobs(s jobrows.State) bool {
+	isNamed := q.displayed == nil || q.names(StatusOfJobs(s))
+	if q.state != "" {
+		return s == jobrows.State(q.state) && (isNamed || q.names(fleet.StatusQueued))
+	}
+	return isNamed
+}
+
+// keepDisplayed takes those out of a page that are queued for the store, and display a status that is not named.
+func (q Executions) keepDisplayed(ctx context.Context, f *fleet.Fleet, list []store.Summary) ([]store.Summary, error) {
+	if q.displayed == nil || !q.hasQueued() {
+		return list, nil
+	}
+	states, err := jobStates(ctx, f, list)
+	return slices.DeleteFunc(list, func(it store.Summary) bool {
+		if it.Status != fleet.StatusQueued {
+			return false
+		}
+		if len(states[it.ID]) == 0 { // its first event is for a handler
+			return !q.names(fleet.StatusQueued)
+		}
+		return !q.takesJobs(states[it.ID][0])
+	}), err
+}

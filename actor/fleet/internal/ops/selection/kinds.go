@@ -1,0 +1,119 @@
+package selection
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"slices"
+	"strings"
+	"unicode/utf8"
+
+	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/internal/base/errortext"
+	"github.com/quorate/quorate/store"
+)
+
+// The groups of the store's index may hold different errors: see [store.ErrorGroup]. Operators act on a row, so this file
+// gives each kind of error its own.
+
+const (
+	// mostSplit is how many of the largest groups are looked into, and mostCompared how many executions of each.
+	mostSplit    = 20
+	mostCompared = 1000
+)
+
+// example is an error with a count, and the group that has it in the index.
+type example struct {
+	store.ErrorCount
+	group string
+}
+
+// SplitByKind returns some groups of the store's index with a row for each kind of error, the largest first. The Error of
+// a row selects just that row.
+func (q Executions) SplitByKind(ctx context.Context, f *fleet.Fleet, groups []store.ErrorCount) ([]store.ErrorCount, error) {
+	kinds, err := q.examplesOf(ctx, f, groups)
+	return byKind(kinds), err
+}
+
+// examplesOf replaces the groups that may hide differences by their executions' errors.
+func (q Executions) examplesOf(ctx context.Context, f *fleet.Fleet, groups []store.ErrorCount) (examples []example, _ error) {
+	for i, g := range groups {
+		if q.Error != "" {
+			examples = append(examples, example{g, store.ErrorGroup(q.Error)})
+			continue
+		}
+		if isWholeText(g.Error) || i >= mostSplit {
+			examples = append(examples, example{g, g.Error})
+			continue
+		}
+		members := q
+		members.Error, members.ownError = g.Error, true
+		found, more, err := members.Find(ctx, f, mostCompared)
+		if err == nil {
+			err = completeErrors(ctx, f, found)
+		}
+		if err != nil {
+			return nil, err
+		}
+		examples = append(examples, errorsOf(found, more)...)
+	}
+	return examples, nil
+}
+
+func isWholeText(group string) bool { return !strings.Contains(group, "#") && !mayBeCut(group) }
+
+func mayBeCut(text string) bool { return len(text) > summaryError-utf8.UTFMax }
+
+// completeErrors replaces the errors that a list has cut. One that cannot be loaded stays as it is.
+func completeErrors(ctx context.Context, f *fleet.Fleet, list []store.Summary) error {
+	cut := slices.DeleteFunc(slices.Clone(list), func(it store.Summary) bool { return !mayBeCut(it.Error) })
+	whole := make(map[string]string)
+	for _, load := range loadAll(ctx, f, cut) {
+		switch x, err := load.Await(ctx); {
+		case err == nil:
+			whole[x.ID] = x.Error
+		case !errors.Is(err, store.ErrNotFound) && !errors.Is(err, store.ErrInvalidData):
+			return err
+		}
+	}
+	for i, it := range list {
+		list[i].Error = cmp.Or(whole[it.ID], it.Error)
+	}
+	return nil
+}
+
+// errorsOf returns a count of one for each error in a list. more tells that the list is not complete.
+func errorsOf(list []store.Summary, more bool) (examples []example) {
+	for _, it := range list {
+		if it.Error != "" {
+			one := store.ErrorCount{Error: it.Error, Count: store.Count{N: 1, More: more}}
+			examples = append(examples, example{one, store.ErrorGroup(it.Error)})
+		}
+	}
+	return examples
+}
+
+// byKind adds up errors. A row is named by its group if that says as much, and otherwise by its first error.
+func byKind(examples []example) (rows []store.ErrorCount) {
+	places := make(map[[2]string]int)
+	kindsInGroup := make(map[string]int)
+	for _, e := range examples {
+		key := [2]string{e.group, errortext.Kind(e.Error)}
+		if _, known := places[key]; !known {
+			places[key] = len(rows)
+			kindsInGroup[e.group]++
+			rows = append(rows, store.ErrorCount{Error: e.Error})
+		}
+		row := &rows[places[key]]
+		row.N += e.N
+		row.More = row.More || e.More
+	}
+	for key, i := range places {
+		group, kind := key[0], key[1]
+		if kindsInGroup[group] == 1 && strings.HasPrefix(group, store.ErrorGroup(kind)) {
+			rows[i].Error = group
+		}
+	}
+	slices.SortFunc(rows, func(a, b store.ErrorCount) int { return cmp.Or(b.N-a.N, strings.Compare(a.Error, b.Error)) })
+	return rows
+}

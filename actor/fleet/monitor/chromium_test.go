@@ -108,7 +108,7 @@ func (b *tab) read(from io.Reader) {
 		case a.ID != 0:
 			b.answers[a.ID] <- a
 			delete(b.answers, a.ID)
-		case a.Method == "Page.loadEventFired":
+		case a.Method == "Page.loadEventFired", a.Method == "Page.frameNavigated" && bytes.Contains(a.Params, []byte("BackForwardCacheRestore")):
 			b.loaded <- struct{}{}
 		case a.Method == "Runtime.exceptionThrown", a.Method == "Log.entryAdded", a.Method == "Runtime.consoleAPICalled":
 			b.problems = append(b.problems, string(a.Params))

@@ -33,11 +33,17 @@
 //
 // # Changes
 //
-// A list does not refresh while any of its rows are selected. An action skips a selected row if it would also affect
-// another job with the same id. Unlike in the CLI, a change that filters by state does not need a definition.
+// A form takes effect once, and expires after a day. The handler that has carried it out shows the same result to each
+// further submission. Any other handler refuses it, such as another replica or the same program after a restart. A
+// change continues if its browser disconnects. A script that posts fields without the address of a form has no such
+// protection.
+//
+// A refresh never moves the control under the pointer, and waits while any rows are selected. An action skips a
+// selected row if it would also affect another job with the same id. Unlike in the CLI, a change that filters by state
+// does not need a definition.
 //
 // The UI runs one rate-limited bulk action at a time. A button on the overview stops that action. The action also ends
-// when the process exits.
+// when the process exits. The handler keeps the results of its latest 100 bulk actions for a day, with their undo links.
 //
 // # Gaps in timelines
 //

@@ -38,6 +38,11 @@ document.getElementById(location.hash.slice(1))?.querySelector("th > details")?.
 
 document.addEventListener("change", event => event.target.closest("[data-submit]")?.closest("form").requestSubmit());
 
+// The second click of a double click may land on the next page, where another button has taken the place of the first.
+document.addEventListener("click", event => {
+  if (event.detail > 1 && event.target.closest("button")) event.preventDefault();
+});
+
 document.addEventListener("keydown", event => {
   if (event.key === "/" && !event.target.matches("input:not([type=checkbox]), textarea, select")) {
     event.preventDefault();

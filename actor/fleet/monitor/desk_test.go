@@ -68,6 +68,13 @@ var actions = []action{
 	{of: periodicJob, page: "?view=schedules", button: "Run now", asks: true, result: "The job is due now"},
 	{of: limitedJob, page: "?view=limits", button: "Set", typed: url.Values{"limit": {"NAME"}, "numbers": {"running=7"}}, result: "The limit changes"},
 	{of: setLimit, page: "?view=limits", button: "Reset", typed: url.Values{"limit": {"NAME"}}, result: "The limit is reset"},
+
+	// The overview merges equal errors, so these have their own.
+	{of: subject{parkedJob.define, starting("mailbox full", "parked")}, page: "?errors=all", button: "Retry all", asks: true, result: "To be retried: 1 job."},
+	{of: subject{failedJob.define, starting("gone", "failed")}, page: "?errors=all", button: "Retry all", asks: true, result: "1 changed, finished"},
+	{of: retryingRun, page: "?errors=all", button: "Retry all", asks: true, result: "To be retried: 1 execution."},
+	{of: doneJob, page: "?", button: "Pause", asks: true, result: "Paused"},
+	{of: pausedJob, page: "?", button: "Unpause", result: "Unpaused"},
 }
 
 // isFirst reports whether its button is the first with that label. Otherwise it is the last.
@@ -196,7 +203,7 @@ var (
 		func(d *desk, name string) { d.await("?view=schedules", "Run now: "+name) },
 	}
 
-	parkedRun = subject{func(f *fleet.Fleet, name string) {
+	retryingRun = subject{func(f *fleet.Fleet, name string) {
 		flow.Define(f, name, func(r *flow.Run, _ letter) (string, error) {
 			return flow.Do(r, "charge", func(context.Context, string) (string, error) { return "", errors.New("declined") }, fleet.WithRetryPause(time.Hour))
 		})

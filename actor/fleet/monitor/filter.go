@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"maps"
 	"net/http"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -65,9 +64,6 @@ func (r *request) checkForm(d *deed) error {
 		if !r.values.Has(name) && slices.Contains(slices.Concat(filters, eventFilters, listFilters, []string{"id", "seq"}), name) {
 			return badRequest("The field “%s” belongs in the form, not in the address. Nothing was changed.", name)
 		}
-	}
-	if text := r.values["error"]; len(text) == 1 {
-		text[0] = strings.ReplaceAll(text[0], "\r\n", "\n") // browsers send line breaks as CRLF
 	}
 	return r.checkFilters(known)
 }
@@ -151,25 +147,6 @@ func (r *request) query() (q selection.Executions, err error) {
 		}
 	}
 	return q.Displaying(q.Status).WithRunningJobs().At(r.Get("step"), state).Containing(part), err
-}
-
-var spacedWord = regexp.MustCompile(`([\s\pZ]*)([^\s\pZ]+)`)
-
-// parseLabels returns nil unless text starts with name=value.
-func parseLabels(text string) (labels []store.Label) {
-	for _, m := range spacedWord.FindAllStringSubmatch(text, -1) {
-		space, word := m[1], m[2]
-		name, value, ok := strings.Cut(word, "=")
-		switch last := len(labels) - 1; {
-		case ok:
-			labels = append(labels, store.Label{Name: name, Value: value})
-		case last >= 0: // a value of several words
-			labels[last].Value += space + word
-		default:
-			return nil
-		}
-	}
-	return labels
 }
 
 // cutoff reads an age or a date. All pages of a list count from the same moment, which "at" carries.

@@ -65,7 +65,7 @@ func TestErrorFilter(t *testing.T) {
 		for do, thing := range map[string]string{"discard": "event", "delete": "execution"} {
 			wants(t, question("do="+do+"&error=c1:+status+402"), " 2 "+thing+"s?", "1 × c2: status 402")
 			wants(t, question("do="+do+"&error=c1:+status+402&match=exact"), " 1 "+thing+"?")
-			wants(t, question("do="+do+"&error=two%0D%0Alines"), " 1 "+thing+"?")
+			wants(t, question("do="+do+"&error=two%0Alines"), " 1 "+thing+"?")
 		}
 		groups := regexp.MustCompile(`(?s)<li class="parked">\s*<span class="n">(\d+).*?</li>`).FindAllStringSubmatch(v.get("?errors=all"), -1)
 		if len(groups) != 4 {

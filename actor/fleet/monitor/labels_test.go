@@ -15,3 +15,15 @@ func TestALabelKeepsItsSpaces(t *testing.T) {
 		}
 	}
 }
+
+func FuzzLabelFilter(f *testing.F) {
+	for _, seed := range [][2]string{{"city", "New York"}, {"a=b", "c"}, {"a b", ""}, {"url", "x y=z "}, {`"a"`, `"b"`}, {"a", "\xff\n"}} {
+		f.Add(seed[0], seed[1])
+	}
+	f.Fuzz(func(t *testing.T, name, value string) {
+		text := labelFilter(name, value)
+		if got := parseLabels(text); !slices.Equal(got, []store.Label{{Name: name, Value: value}}) {
+			t.Errorf("%q=%q is written as %s, which is read as %q", name, value, text, got)
+		}
+	})
+}

@@ -5,6 +5,8 @@ import (
 	"errors"
 	"net/http"
 	"net/url"
+	"os"
+	"path/filepath"
 	"slices"
 	"strings"
 	"sync"
@@ -101,6 +103,7 @@ func TestEachFormTakesEffectOnce(t *testing.T) {
 			a, name := named(i)
 			t.Log(name, a.page, a.button)
 			a.of.make(d, name)
+			time.Sleep(time.Second) // A question does not cover what arrives in the same instant.
 			access.Store(uint32(monitor.Change))
 			first := v.firstForm(a, name)
 			last := first.with(a.typed)
@@ -139,6 +142,20 @@ func TestEachFormTakesEffectOnce(t *testing.T) {
 			}
 		}
 	})
+}
+
+func TestNoTemplateWritesAFormWithoutATicket(t *testing.T) {
+	paths, _ := filepath.Glob("web/*.html")
+	for _, path := range paths {
+		text, err := os.ReadFile(path)
+		harness.Must(t, err)
+		if strings.Contains(string(text), `method="post"`) {
+			t.Errorf("%s has a form that does not begin with <form {{changes}}>", path)
+		}
+	}
+	if len(paths) == 0 {
+		t.Error("there are no templates")
+	}
 }
 
 // nightly runs a test with the confirmation of Run now, and a check of how often the job has run.

@@ -1,6 +1,7 @@
 package bounds
 
 import (
+	"crypto/sha256"
 	"fmt"
 	"net/http"
 	"net/http/httptest"
@@ -80,7 +81,9 @@ func (w *world) playOperators(f *fleet.Fleet) {
 func (w *world) browse(ui http.Handler, query string) {
 	r := httptest.NewRequest(http.MethodGet, "/"+query, nil)
 	if strings.HasPrefix(query, "?do=") {
-		r = httptest.NewRequest(http.MethodPost, "/", strings.NewReader(query[1:]))
+		id := sha256.Sum256([]byte(query))
+		ticket := fmt.Sprintf("%d.%x", time.Now().Unix(), id[:16]) // as a page would have it
+		r = httptest.NewRequest(http.MethodPost, "/?form="+ticket, strings.NewReader(query[1:]))
 		r.Header.Set("Content-Type", "application/x-www-form-urlencoded")
 		r.Header.Set("Sec-Fetch-Site", "same-origin")
 	}

@@ -5559,6 +5559,13 @@ WHERE NOT (
 ORDER BY w.n
 RETURNING seq;
 
+-- claim form
+INSERT INTO quorate_replies(execution_id,call_id,expires,data)
+VALUES(?1,?2,?3,?4)
+ON CONFLICT(execution_id,call_id,expires) DO UPDATE
+SET data=excluded.data
+WHERE quorate_replies.data=excluded.data;
+
 -- count
 SELECT count(*) AS n
 FROM (

@@ -3360,6 +3360,13 @@ WHERE NOT (
   AND (SELECT s.token FROM quorate_sent s WHERE s.token BETWEEN w.token||'0' AND w.token||'1' ORDER BY s.token LIMIT 1) IS NULL
 ORDER BY w.n;
 
+-- claim form
+INSERT INTO quorate_replies(execution_id,call_id,expires,data)
+VALUES(?1,?2,?3,?4)
+ON CONFLICT(execution_id,call_id,expires) DO UPDATE
+SET data=excluded.data
+WHERE quorate_replies.data=excluded.data;
+
 -- clock (rqlite)
 SELECT CAST(round((julianday('now')-2440587.5)*86400000) AS INTEGER) AS now;
 

@@ -194,8 +194,7 @@ func At(t time.Time) SendOption { return func(s *sending) { s.At = record.DueAt(
 //   - Workers renew the keys of unfinished work, every 30 hours. If no process calls [Fleet.Run] for more than a day, a
 //     key can expire early. A worker revives it when it starts, unless another process has removed it by then.
 //   - A run holds up to 1,000 keys of messages. Any others expire as if the run had ended.
-//   - A key that the SQL function quorate_send has used holds for all kinds of events. It is renewed only for a start
-//     or a run.
+//   - A key that release 0.12 has used holds for all kinds of events. It is renewed only for a start or a run.
 func Once(key string) SendOption { return func(s *sending) { s.once = key } }
 
 // Unique merges the waiting requests for one [Job] id, so that the job runs once for all of them. The job runs with

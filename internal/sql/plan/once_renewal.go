@@ -49,8 +49,8 @@ func LinksIn(period int64, execution, key string) Tokens {
 	return Tokens{from, from + "g"} // "g" sorts after all hexadecimal digits, and after the mark of a kind.
 }
 
-// WithoutKinds returns those of an execution's links whose keys have no token for a kind: the keys of Enqueue, of the
-// function quorate_send and of release 0.12.
+// WithoutKinds returns those of an execution's links whose keys have no token for a kind: the keys of Enqueue, and
+// those of release 0.12.
 func WithoutKinds(links []string) []string {
 	hasKind := make(map[string]bool)
 	for _, link := range links {

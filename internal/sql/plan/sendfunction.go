@@ -12,8 +12,7 @@ import (
 // repeats in SQL how Go computes a slot, a key's tokens and a packed payload. Tests compare the two.
 //
 // A call waits for another open transaction only if that has used the same key. The same key from Go and from SQL counts as
-// one, unless the definition or the id has a character that cannot be printed, such as a no-break space. The function stores
-// no tokens for the kind, so its keys hold for all kinds: see once_kinds.go.
+// one, unless the definition or the id has a character that cannot be printed, such as a no-break space.
 
 const (
 	// SendFunction is the function's name. Its arguments are promised to other programs: see docs/sharing.md.
@@ -75,8 +74,10 @@ func nameProblems(argument string) string {
 		WHEN strpos({name},'''')>0 AND {name}~'^[[:space:]]*[xX]''.*''[[:space:]]*$' THEN '{name} has the shape of a blob literal'`, "{name}", argument)
 }
 
-// takeKey stores the tokens of [OnceTokens] and their link, and returns false from the function for a duplicate. JSON
-// quotes a name as Go does, unless it has unprintable characters.
+// takeKey stores the tokens of [OnceTokens] and their link, and then those of [KindTokens]. It returns false from the
+// function for a duplicate. JSON quotes a name as Go does, unless it has unprintable characters.
+//
+// The kinds take their own statements, which see those of any sender that the first one has waited for.
 var takeKey = strings.NewReplacer("{period}", seconds(OncePeriod), "{clockError}", seconds(clockError)).Replace(`
 	IF once<>'' THEN
 		digest:=left(encode(sha256(convert_to(to_json(definition)::text||'/'||to_json(id)::text||'/'||once,'UTF8')),'hex'),32);
@@ -86,10 +87,25 @@ var takeKey = strings.NewReplacer("{period}", seconds(OncePeriod), "{clockError}
 			'~'||to_char(greatest(period,beside),'FM00000000')||'/@'||left(encode(sha256(convert_to(id,'UTF8')),'hex'),24)||'/'||digest];
 		WITH t AS (INSERT INTO quorate_sent(token) VALUES(tokens[1]),(tokens[2]),(tokens[3]) ON CONFLICT(token) DO NOTHING RETURNING token)
 			SELECT count(*)>0 INTO is_new FROM t WHERE t.token=tokens[1];
+		tokens:=ARRAY[` + kindTokenIn("period") + `,
+			` + kindTokenIn("beside") + `];
+		IF NOT is_new THEN
+			IF ` + countKinds("quorate_sent", "tokens[1]") + `=0 THEN
+				RETURN false;
+			END IF;
+		END IF;
+		WITH t AS (INSERT INTO quorate_sent(token) VALUES(tokens[1]),(tokens[2]) ON CONFLICT(token) DO NOTHING RETURNING token)
+			SELECT count(*)>0 INTO is_new FROM t WHERE t.token=tokens[1];
 		IF NOT is_new THEN
 			RETURN false;
 		END IF;
 	END IF;`)
+
+// kindTokenIn returns the token of the kind for the period in a variable. It takes the rest from the key's link.
+func kindTokenIn(variable string) string {
+	return `'~'||to_char(` + variable + `,'FM00000000')||'/'||substr(tokens[3],` + strconv.Itoa(len(onceToken(0, ""))+1) + `)` +
+		`||'` + kindMark + `'||left(encode(sha256(convert_to(kind,'UTF8')),'hex'),` + strconv.Itoa(kindDigestLength) + `)`
+}
 
 func seconds(d time.Duration) string { return strconv.Itoa(int(d / time.Second)) }
 
@@ -116,5 +132,6 @@ var insertEvent = `
 	envelope:='{"id":"'||replace(gen_random_uuid()::text,'-','')||'","kind":'||to_json(kind)::text||
 		',"created_time":"'||to_char(sent AT TIME ZONE 'UTC','YYYY-MM-DD"T"HH24:MI:SS.US"Z"')||'","received_time":null,"data":'||payload||
 		',"meta":{"` + TransactionKey + `":"'||` + serverStart + `||pg_current_xact_id()::text||'"'||
+		coalesce(',"` + HeldKey + `":"'||digest||'"','')||
 		CASE WHEN priority='' THEN '' ELSE ',"` + inboxrow.PriorityKey + `":'||priority END||'}}';
 	INSERT INTO quorate_inbox(definition_id,execution_id,slot,due,event) VALUES(definition,id,slot_number,due_millis,envelope);`

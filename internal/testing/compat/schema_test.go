@@ -95,14 +95,14 @@ func TestCompatSchemaVersions(t *testing.T) {
 	}
 }
 
-// withoutRewritten drops the bodies of views and of one trigger, and the guard of quorate_send, from statements or from a
+// withoutRewritten drops the bodies of views and of one trigger, and two parts of quorate_send, from statements or from a
 // catalog. They are rewritten with the same results for a fleet: see rewritten_test.go and trigger_test.go.
 func withoutRewritten(ddl []string) (lines []string) {
 	for _, line := range ddl {
 		if isViewOfPostgres := strings.HasPrefix(line, " SELECT ") || strings.HasPrefix(line, " WITH "); isViewOfPostgres {
 			continue
 		}
-		line = compat.WithoutSendGuard(line)
+		line = compat.WithoutSendRewrites(line)
 		if strings.HasPrefix(line, "CREATE VIEW ") || strings.HasPrefix(line, "CREATE OR REPLACE VIEW ") {
 			line, _, _ = strings.Cut(line, " AS ")
 		}

@@ -154,12 +154,12 @@ UNION ALL SELECT 'store '||version FROM quorate_schema
 UNION ALL SELECT component||' '||max(version) FROM quorate_migrations WHERE version>0 GROUP BY component`
 
 // catalog describes all that is in the schema, but for the tools' own tables. Of the views it has only the columns,
-// and of quorate_send all but the guard, since those have been rewritten after their files were released.
+// and of quorate_send all but the guard and the key, since those have been rewritten after their files were released.
 func (db database) catalog(t *testing.T) []string {
 	t.Helper()
 	lines := db.texts(t, catalogQuery)
 	for i := range lines {
-		lines[i] = compat.WithoutSendGuard(strings.ReplaceAll(lines[i], db.schema, "SCHEMA"))
+		lines[i] = compat.WithoutSendRewrites(strings.ReplaceAll(lines[i], db.schema, "SCHEMA"))
 	}
 	return lines
 }

@@ -18,6 +18,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/fleettest"
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
+	"github.com/quorate/quorate/internal/sql/plan"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 	"github.com/quorate/quorate/store/postgres"
@@ -101,8 +102,8 @@ func TestSQLSendWritesTheRowsOfSendTx(t *testing.T) {
 	// The tokens of a key depend on the hour, so two calls differ if that changes between them.
 	const hour = "SELECT date_trunc('hour',clock_timestamp() AT TIME ZONE 'UTC')::text"
 	const written = `SELECT (SELECT concat_ws(' ',definition_id,execution_id,slot,due,name,event::jsonb-'id'-'created_time'-'meta',` +
-		`(event::jsonb->'meta')-'quorate_once'=jsonb_build_object('quorate_transaction',extract(epoch FROM pg_postmaster_start_time())::bigint||'/'||pg_current_xact_id()))` +
-		` FROM quorate_inbox)||(SELECT string_agg(token,' ' ORDER BY token) FROM quorate_sent WHERE token LIKE '~%' AND token NOT LIKE '%:%')` // the tokens of keys, without those of kinds
+		`event::jsonb->'meta'->'quorate_once',(event::jsonb->'meta')-'quorate_once'=jsonb_build_object('quorate_transaction',extract(epoch FROM pg_postmaster_start_time())::bigint||'/'||pg_current_xact_id()))` +
+		` FROM quorate_inbox)||(SELECT string_agg(token,' ' ORDER BY token) FROM quorate_sent WHERE token LIKE '~%')` // the tokens of keys
 	rowsOf := func(send func(pgx.Tx) error) (rows string) {
 		tx := s.begin()
 		must(t, send(tx))
@@ -151,6 +152,36 @@ func TestAKeyCountsOnceInSQLAndGo(t *testing.T) {
 	fromSQL("b", "", "true")
 	if n := s.text("SELECT count(*) FROM quorate_inbox"); n != "5" {
 		t.Errorf("%s events, want 5", n)
+	}
+}
+
+func TestAKeyOfSQLCountsForEachKind(t *testing.T) {
+	s := openService(t, postgrestest.Schema(t))
+	fromSQL := func(kind, key, want string) {
+		t.Helper()
+		if got := s.text("quorate_send('order','a','{}',kind=>$1,once=>$2)", kind, key); got != want {
+			t.Errorf("%s with the key %q: %s, want %s", kind, key, got, want)
+		}
+	}
+	fromGo := func(kind string) {
+		_, err := s.Send(s.ctx, "order", "a", kind, nil, fleet.Once("81")).Await(s.ctx)
+		must(t, err)
+	}
+	fromSQL("paid", "81", "true")
+	fromSQL("refunded", "81", "true")
+	fromSQL("paid", "81", "false")
+	fromGo("refunded")
+	fromGo("disputed")
+	fromSQL("disputed", "81", "false")
+
+	// Release 0.12 has used this key, for a kind that nothing tells.
+	token, other := plan.OnceTokens(time.Now(), plan.KeyOfSend("order", "a", "80"))
+	s.exec("INSERT INTO quorate_sent(token) VALUES($1),($2)", token, other)
+	fromSQL("paid", "80", "false")
+	fromSQL("refunded", "80", "false")
+
+	if kinds := s.text("SELECT string_agg(event::jsonb->>'kind',' ' ORDER BY seq) FROM quorate_inbox"); kinds != "paid refunded disputed" {
+		t.Errorf("the inbox has %s", kinds)
 	}
 }
 

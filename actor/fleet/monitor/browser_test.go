@@ -152,7 +152,7 @@ func TestBrowserUndoesACancellation(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	b.open(address + "?view=list&prefix=acme")
+	b.open(address + "?view=list&q=acme")
 	b.click("Cancel all")
 	wants(t, b.text(), "2 acme-eu/, 1 acme/")
 	b.click("Yes, cancel 3 jobs")

@@ -128,7 +128,7 @@ func TestConfirmationShowsAndCoversWhatWasCounted(t *testing.T) {
 		p.send("mail", "acme/1", "bad")
 		p.send("mail", "acme<u>/1", "bad")
 		p.send("mail", "acme/2", "bad", fleet.At(time.Now().Add(time.Minute)))
-		question := p.question("do=cancel-list&prefix=acme&state=parked")
+		question := p.question("do=cancel-list&q=acme&state=parked")
 		wants(t, question, ">Yes, cancel 2 jobs</button>", "2 parked", "2 mail", "1 acme/, 1 acme&lt;u&gt;/")
 		wants(t, p.question("do=delete-rows"+p.ticks("")), ">Yes, delete 3 jobs</button>", "2 parked, 1 scheduled")
 		wants(t, p.question("do=cancel&id=acme/2"), ">Yes, cancel mail acme/2</button>")

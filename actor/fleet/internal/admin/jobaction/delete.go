@@ -2,7 +2,9 @@ package jobaction
 
 import (
 	"context"
+	"errors"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet/internal/admin/joblist"
@@ -15,6 +17,8 @@ import (
 	"github.com/quorate/quorate/internal/sql/jobrows"
 	"github.com/quorate/quorate/store"
 )
+
+var errUndelivered = errors.New("an undelivered event is at its id; deal with that and discard it first")
 
 // planDeletions spares the unfinished children of selected runs that are under way. Such a run is not deleted, and would react to
 // the loss of its child as to a failure. It also spares the ids of undelivered events, such as a late payment. Those would go with
@@ -45,7 +49,7 @@ func (w *work) planDeletions(ctx context.Context, plans []*plan) error {
 	for _, p := range plans {
 		w.leaveOut(p, func(job joblist.Row) string {
 			if hasUndelivered[p.ID] && !isEarlier(job) {
-				return "an undelivered event is parked at its id; deal with that and discard it first"
+				return errUndelivered.Error()
 			}
 			if isStart(job) && slices.ContainsFunc(job.Waiters, func(id string) bool { return isUnderWay[id] }) {
 				return "its run is under way; cancel that first"
@@ -60,7 +64,8 @@ func (w *work) planDeletions(ctx context.Context, plans []*plan) error {
 	return nil
 }
 
-// findUndelivered returns the ids of the plans at which an undelivered event is parked.
+// findUndelivered returns the ids of the plans at which an undelivered event is parked, delayed or urgent. Any other takes a
+// search of the backlog, so only a deletion that would remove it looks for it.
 func (w *work) findUndelivered(ctx context.Context, plans []*plan) (map[string]bool, error) {
 	var ids []string
 	isListed := make(map[int64]bool)
@@ -76,32 +81,42 @@ func (w *work) findUndelivered(ctx context.Context, plans []*plan) (map[string]b
 	if err != nil {
 		return nil, err
 	}
-	var seqs []int64
+	byParking := make(map[bool][]int64)
 	for _, e := range events {
-		if e.Parked && !isListed[e.Seq] {
-			seqs = append(seqs, e.Seq)
+		if !isListed[e.Seq] {
+			byParking[e.Parked] = append(byParking[e.Parked], e.Seq)
 		}
 	}
 	found := make(map[string]bool)
-	for some := range slices.Chunk(seqs, tables.MostJobRows) {
-		const isParked = true
-		entries, err := tables.Inbox{Store: s}.Outlines(ctx, some, isParked)
-		if err != nil {
-			return nil, err
-		}
-		for _, e := range entries {
-			if isUndelivered(&e) {
-				found[e.ExecutionID] = true
+	for _, isParked := range []bool{false, true} {
+		for some := range slices.Chunk(byParking[isParked], tables.MostJobRows) {
+			entries, err := tables.Inbox{Store: s}.Outlines(ctx, some, isParked)
+			if err != nil {
+				return nil, err
+			}
+			for _, e := range entries {
+				if isUndelivered(&e) {
+					found[e.ExecutionID] = true
+				}
 			}
 		}
 	}
 	return found, nil
 }
 
-// isUndelivered reports whether a parked event is a stray, or a message that a run has refused.
+// isUndelivered reports whether an event is a message that its job or run has not received, and whose sender would not hear of
+// its deletion: a parked stray, one that a run has refused, or one that still waits.
 func isUndelivered(e *store.InboxEntry) bool {
-	reason := record.ReasonIn(e.Error)
-	return e.Event.Kind != record.StartKind && (reason == record.Stray || reason.IsRefusal())
+	switch kind := e.Event.Kind; {
+	case kind == record.StartKind:
+		return false
+	case e.Parked:
+		reason := record.ReasonIn(e.Error)
+		return reason == record.Stray || reason.IsRefusal()
+	case record.IsOwn(e), strings.HasPrefix(kind, record.OwnPrefix):
+		return false
+	}
+	return !record.IsCall(&e.Event)
 }
 
 func (w *work) planDeletion(p *plan) {
@@ -169,6 +184,11 @@ func (w *work) deleteQueued(ctx context.Context, stored *store.Execution, starts
 
 func (w *work) deleteFinished(ctx context.Context, x *store.Execution) error {
 	if !record.HasEndedAsJob(x) || mayHideEvents(x) {
+		if late, err := w.Mender.EventsOf(x.DefinitionID, x.ID).Find(ctx, isUndelivered); err != nil {
+			return err
+		} else if late != nil {
+			return errUndelivered
+		}
 		return w.Mender.Delete(ctx, store.Summary{ID: x.ID, DefinitionID: x.DefinitionID, Version: x.Version}, true)
 	}
 	return w.Mender.DeleteJob(ctx, x)

@@ -33,3 +33,27 @@ func TestDeletionLeavesOutIDsWithUndeliveredMessages(t *testing.T) {
 		r.wantJobs(fleet.JobQuery{}, "order/early scheduled", "order/late failed")
 	})
 }
+
+func TestDeletionLeavesOutIDsWithMessagesThatAreNotParkedYet(t *testing.T) {
+	onEachEngine(t, func(t *testing.T, r *rig) {
+		order := flow.Define(r.worker, "order", func(*flow.Run, string) (string, error) { return "", nil })
+		stop := r.run()
+		for _, id := range []string{"order/late", "order/delayed", "order/repeated"} {
+			r.send(order, id, "")
+		}
+		settle()
+		stop()
+		pay := func(id string, opts ...fleet.SendOption) {
+			_, err := flow.Send(t.Context(), order, id, flow.Message[int]("paid"), 42, opts...).Await(t.Context())
+			harness.Must(t, err)
+		}
+		pay("order/late")
+		pay("order/delayed", tomorrow())
+		_, err := r.operator.Cancel(t.Context(), "order", "order/repeated").Await(t.Context())
+		harness.Must(t, err)
+
+		r.wantOutcome(r.action(jobaction.Delete, jobrows.Done), 1, "undelivered")
+		r.wantRows(`quorate_inbox WHERE event LIKE '%"paid"%'`, 2)
+		r.wantJobs(fleet.JobQuery{}, "order/delayed done", "order/late done")
+	})
+}

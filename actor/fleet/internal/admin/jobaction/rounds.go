@@ -118,6 +118,8 @@ func reasonIn(err error) string {
 	switch why := mending.Why(err); {
 	case why != "":
 		return why
+	case errors.Is(err, errUndelivered):
+		return errUndelivered.Error()
 	case errors.Is(err, store.ErrOutcomeUnknown):
 		return ""
 	case errors.Is(err, store.ErrConflict), errors.Is(err, store.ErrNotFound):

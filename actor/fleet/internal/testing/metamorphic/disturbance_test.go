@@ -37,7 +37,7 @@ type visit struct {
 	Times  int
 }
 
-// A mishap is what goes wrong at a point or at a write. Each happens once.
+// A mishap is what goes wrong at a point or at a write. Each happens once, but for an outage.
 type mishap string
 
 const (
@@ -46,6 +46,7 @@ const (
 	defers     mishap = "defers"         // with fleet.Again
 	failsHard  mishap = "fails for good" // and is mended
 	givesUp    mishap = "gives up"       // for good, and is mended only if that parks it
+	outage     mishap = "outage"         // of all default attempts, and is mended
 	deployment mishap = "deployment"
 	crash      mishap = "crash"
 	cancel     mishap = "cancel"
@@ -57,7 +58,11 @@ const (
 var (
 	errMishap   = errors.New("a mishap")
 	errHopeless = errors.New("it is hopeless")
+	errOutage   = errors.New("a service is down")
 )
+
+// defaultAttempts is how many the manual promises.
+const defaultAttempts = 25
 
 // A disturbance is how one run of a program differs from the undisturbed run, which is its zero value.
 type disturbance struct {
@@ -77,6 +82,10 @@ type disturbance struct {
 	flips bool
 	// defineVersions, unless it is nil, defines the workflow with other options or code: see versions_test.go.
 	defineVersions func(*process)
+	// renames gives a field another name in the current version: see renamed_test.go.
+	renames bool
+	// backoff, unless it is nil, replaces the pauses between attempts.
+	backoff fleet.Option
 	// logsTo, unless it is nil, gets what the fleets log.
 	logsTo slog.Handler
 	// calm holds the code at a mishap until all else has come to rest, so that the order of goroutines does not decide what follows.
@@ -181,6 +190,8 @@ func (p *process) pass(ctx context.Context, at point) error {
 		return fleet.Permanent(errMishap)
 	case givesUp:
 		return fleet.Permanent(errHopeless)
+	case outage:
+		return errOutage
 	case deployment:
 		p.replace()
 		return rest(ctx, patience)

@@ -20,7 +20,7 @@
 // program_test.go, and carry that out in code_test.go or workflow_test.go.
 //
 // versions_test.go gives the programs a version, edits them, and deploys the edits. clock_test.go makes them log, and
-// branch on the time.
+// branch on the time. outage_test.go uses up their default attempts, and renamed_test.go deploys a renamed field.
 //
 // # Comparing releases
 //

@@ -123,7 +123,7 @@ func (w *world) open(l *link) (*fleet.Fleet, error) {
 	}
 	source := func(context.Context) (engine.Engine, error) { return l, nil }
 	return fleet.Open(context.Background(), source, fleet.WithLogger(slog.New(handler)),
-		fleet.WithLease(w.lease()), fleet.WithGrace(time.Millisecond), fleet.WithRetryPause(2*moment), fleet.WithConcurrency(w.workers))
+		fleet.WithLease(w.lease()), fleet.WithGrace(time.Millisecond), fleet.WithRetryPause(2*moment), fleet.WithConcurrency(w.workers), w.backoff)
 }
 
 // lease is short only where a process crashes, since renewals cost as much as the whole program.
@@ -141,7 +141,8 @@ func (w *world) mishapAt(at point, client string) mishap {
 	defer w.mu.Unlock()
 	times := w.visited[at.Name].Times + 1
 	w.visited[at.Name] = visit{at, client, times}
-	if times > 1 {
+	isStillDown := w.atPoints[at.Name] == outage && times <= defaultAttempts
+	if times > 1 && !isStillDown {
 		return ""
 	}
 	return w.happens(w.atPoints[at.Name], at.Name)

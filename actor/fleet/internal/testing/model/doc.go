@@ -6,5 +6,6 @@
 // A script has sends, calls, operators' actions, erasures, restarts and lost leases, and runs on SQLite. Where the
 // docs leave an order open, the model follows each one.
 //
-// The keys of Enqueue have scripts and a reference of their own: see receipts_test.go.
+// The keys of Enqueue have scripts and a reference of their own: see receipts_test.go. So do outages that outlast the default
+// attempts, and renamed fields: see orders_test.go.
 package model

@@ -93,6 +93,8 @@ var featureFaults = []fault{
 	{"a run gets no reply", "executor/handlers/commit.go", "replies.Forward(&ex.batch.commit, ex.batch.events)", "_ = replies.Forward"},
 	{"a job that a run has called is parked", "executor/handlers/given_up_jobs.go", "case isCalled:", "case isCalled && false:"},
 	{"a child's permanent error does not reach its parent", "executor/handlers/given_up_jobs.go", "&& record.StartsChild(e)", "&& false"},
+	{"an outage refunds an order", "../flow/execute.go", "p.Halt || p.HasDefaultAttempts", "p.Halt"},
+	{"an order with a renamed field is shipped", "format/record/payload.go", "if !p.IsTyped {", "if true {"},
 	{"a parent cancels others at its child's id", "rules/lifecycle/cancel.go", "case !record.Cancels(&c.Request.Event, c.Parent.Value):", "case false:"},
 	{"a replay writes and publishes again", "../flow/effect.go", "o.State == runlog.Done || ", ""},
 	{"what a run shows is not stored", "../flow/show.go", "return m.turn.Journal.Show(value)", "_ = value; return nil"},
@@ -121,6 +123,9 @@ var metamorphicFaults = []fault{
 	{"metamorphic: old code misses a marker behind an added step", "../flow/guess_marker.go", "return !r.mayComeTo(marker)",
 		"before := r.m.log.neighbour(marker, -1)\n\treturn (before == nil || r.declared[before.Name] != nil) && !r.mayComeTo(marker)"},
 	{"metamorphic: a mended event comes after later ones", "rules/lifecycle/unbegun.go", "cause == OutOfAttempts && !standsAlone", "false && !standsAlone"},
+	{"metamorphic: an outage fails a step", "../flow/execute.go", "p.Halt || p.HasDefaultAttempts", "p.Halt"},
+	{"metamorphic: a renamed input is read as zero", "format/record/payload.go", "if !p.IsTyped {", "if true {"},
+	{"metamorphic: a renamed state begins again", "../state.go", "err != nil || stored == memo", "true"},
 	{"metamorphic: a busy run refuses a call", "../flow/waiting.go", "case m.isClosing():", "case true:"},
 	{"metamorphic: a read takes every execution for new", "sched/feed/feed.go", "f.deliverRow(e, wasUnstored)", "f.deliverRow(e, wasUnstored || true)"},
 	{"metamorphic: a step that has got no worker is done", "../flow/execute.go", "m.log.set(o.Entry, runlog.Waiting)\n\t\t}\n\t\treturn nil", "m.log.succeed(o.Entry, nil)\n\t\t}\n\t\treturn nil"},
@@ -142,7 +147,7 @@ func TestFaultsAreFound(t *testing.T) {
 	plant(t, lifecycleFaults, "-failfast", "../model", "-failures", "1", "-shrink=false")
 	plant(t, featureFaults, "-failfast", "../model", "-failures", "1", "-shrink=false")
 	plant(t, crowdFaults, "-failfast", "../model", "-failures", "1", "-shrink=false")
-	plant(t, metamorphicFaults, "-run", "TestSeeds/sqlite", "../metamorphic", "-seeds", "200", "-failures", "1")
+	plant(t, metamorphicFaults, "-run", "Test(Outage|Renamed|Seeds)/sqlite", "-failfast", "../metamorphic", "-seeds", "200", "-failures", "1")
 	plant(t, defaultFaults, "-run", "^Test(Outage|Renamed|JSONOf)", "-failfast", "../../../flow")
 }
 

@@ -3,9 +3,7 @@ package store
 import (
 	"cmp"
 	"context"
-	"crypto/sha256"
 	"database/sql"
-	"encoding/hex"
 	"errors"
 	"fmt"
 	"strconv"
@@ -42,8 +40,7 @@ func (s *Store) setEnqueueKey(w *plan.Write, key string, start *Event) {
 	if prefix != "" {
 		scope += strconv.Quote(prefix)
 	}
-	sum := sha256.Sum256([]byte(scope + "/" + key))
-	w.ID = plan.DefinitionKey(hex.EncodeToString(sum[:16]))
+	w.ID = plan.DefinitionKey(plan.DigestOfKey(scope, key))
 	w.Token, w.SecondToken = plan.OnceTokens(clock.Now(s.eng), w.ID)
 	w.ID = "~" + w.ID // As an ordering key, this keeps two writes with one key out of the same transaction.
 }

@@ -36,8 +36,8 @@ type Receipt = store.Receipt
 // calls that the attempt has made before. So a retry that passes another input, such as the current time, enqueues another
 // job.
 //
-// An attempt that fails also stores which calls have succeeded, up to 1,000 in all. Those are not repeated for as long as the work is
-// unfinished, even after their keys have expired. Only the key protects other calls, such as those of an attempt that has crashed.
+// That holds however long the work is parked or failed, for up to 1,000 calls. An attempt that fails stores which calls it has made.
+// One that crashes or cannot commit stores nothing. Its keys are renewed like those of [Once], until its work has ended.
 //
 // Work that has returned [Again] enqueues anew when it wakes, and so does a job that is run again with a new idempotency key.
 // Calls in a middleware, EnqueueTx and EnqueueStatements get no key.

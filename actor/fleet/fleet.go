@@ -279,7 +279,7 @@ func (f *Fleet) send(ctx context.Context, s *sending, err error) *actor.DoneFutu
 func (s *sending) guardAgainstRetry(ctx context.Context, target string) (guard invoke.Guard, err error) {
 	if s.once == "" && s.subject == "" && !record.IsUnique(&s.Event) {
 		guard, err = invoke.GuardSend(ctx, &s.Send, target)
-		s.once = guard.Key
+		s.once = guard.Once
 	}
 	return guard, err
 }

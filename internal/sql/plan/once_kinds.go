@@ -28,8 +28,7 @@ const (
 
 // KeyOfSend returns the argument of [OnceTokens] for the deduplication key of an event that is sent to a given id.
 func KeyOfSend(definition, id, key string) string {
-	sum := sha256.Sum256(fmt.Appendf(nil, "%q/%q/%s", definition, id, key))
-	return hex.EncodeToString(sum[:16])
+	return DigestOfKey(fmt.Sprintf("%q/%q", definition, id), key)
 }
 
 // SetKey gives w, which sends one event of the given kind, a deduplication key. It returns the result of [KeyOfSend].

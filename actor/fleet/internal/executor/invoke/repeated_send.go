@@ -7,6 +7,7 @@ import (
 	"sync"
 
 	"github.com/quorate/quorate/internal/base/retry"
+	"github.com/quorate/quorate/internal/sql/plan"
 	"github.com/quorate/quorate/store"
 )
 
@@ -36,12 +37,13 @@ type sendKeys struct {
 
 // Guard keeps a retry from repeating one send. The zero value is for a send that needs none.
 type Guard struct {
-	// Key is the Once key to send it with.
-	Key string
+	// Once is the key to send it with.
+	Once string
 	// SentTo is the id to which an earlier attempt has sent it, or "". If it is set, the event must not be sent again.
 	SentTo string
 
 	keys *sendKeys
+	name string // in the log
 }
 
 // GuardSend returns the guard for e, which is about to be sent outside a commit. target is the id that the caller has given,
@@ -76,8 +78,8 @@ func GuardSend(ctx context.Context, e *store.Send, target string) (Guard, error)
 	digest := sha256.Sum256(fmt.Appendf(nil, "%q %q %t %d %q %q %q %q %s",
 		c.Call.task.ID, c.key, isOnFailure, keys.stored.Snoozes, stretch, e.DefinitionID, target, e.Event.Kind, e.Event.Data.Raw()))
 	keys.ordinals[digest]++
-	key := fmt.Sprintf("%x/%d", digest, keys.ordinals[digest])
-	guard := Guard{Key: key, SentTo: keys.stored.Sent[key]}
+	name := fmt.Sprintf("%x/%d", digest, keys.ordinals[digest])
+	guard := Guard{Once: plan.KeyOfSender(c.Call.task.ID, name), SentTo: keys.stored.Sent[name], name: name}
 	if guard.SentTo == "" && keys.watched+len(keys.stored.Sent) < mostLoggedSends {
 		keys.watched++
 		guard.keys = keys

@@ -3,6 +3,7 @@ package invoke
 import (
 	"cmp"
 	"encoding/json"
+	"errors"
 	"maps"
 
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
@@ -10,9 +11,9 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// A Once key expires soon after the event that it has sent is handled, but the sender may stay parked for much longer. So an
-// attempt that fails stores what it has sent, in a cursor that lasts as long as its work. An attempt that succeeds stores nothing.
-// The keys still cover whatever is missing from the log, as after a crash.
+// Workers renew the keys of sends while their sender has an event that is due or parked. But a job or run that has failed has
+// none, and may be retried much later. So an attempt that fails stores what it has sent, in a cursor that lasts as long as its work.
+// A job that ends as failed takes that into its record. An attempt that succeeds stores nothing.
 
 // mostLoggedSends bounds the size of a log.
 const mostLoggedSends = 1000
@@ -44,7 +45,7 @@ func (g Guard) Confirm(id string) {
 	if g.keys.confirmed == nil {
 		g.keys.confirmed = make(map[string]string)
 	}
-	g.keys.confirmed[g.Key] = id
+	g.keys.confirmed[g.name] = id
 }
 
 // awaitConfirmed waits for the sends that the code has not awaited, and returns all that have succeeded.
@@ -109,6 +110,7 @@ func (c *Code) saveSendLog(log sendLog) error {
 		return entry.SaveCursor(record.SendsCursor, string(text), json.RawMessage(kept))
 	}
 	t := c.Call.task
+	t.hasSendLog.Store(true)
 	return c.Call.retryRequest(func() error {
 		_, err := t.Process.Store.SaveCheckpoint(t.Ctx, *c.Call.Event, store.Checkpoint{Name: record.SendsCursor, Revision: log.Revision, Value: string(text)})
 		return err
@@ -120,14 +122,13 @@ func (c *Code) readSendLog() (log sendLog, err error) {
 	switch e := c.Call.Event; {
 	case c.Call.InRun:
 		text, _ = c.stepEntry().Cursor(record.SendsCursor)
-	case e.Attempts > 0, e.ExhaustedAfter > 0, e.Replayed, e.Passed, !e.RetryAt.IsZero(): // Otherwise no attempt has failed or snoozed.
-		err = c.Call.retryRequest(func() error {
-			found, err := c.Call.task.Process.Store.Sync().Checkpoints(c.Call.task.Ctx, *e, record.SendsCursor)
-			if len(found) > 0 {
-				text = found[0].Value
-			}
+	case hasFailedOrSnoozed(e):
+		err = c.Call.retryRequest(func() (err error) {
+			text, err = c.Call.task.storedSendLog(e)
 			return err
 		})
+	default:
+		text = record.SendsIn(&e.Event)
 	}
 	if err != nil || text == "" {
 		return log, err
@@ -136,4 +137,33 @@ func (c *Code) readSendLog() (log sendLog, err error) {
 		return log, fault.Permanent(CheckpointError(record.SendsCursor, store.ErrInvalidData))
 	}
 	return log, nil
+}
+
+func hasFailedOrSnoozed(e *store.InboxEntry) bool {
+	return e.Attempts > 0 || e.ExhaustedAfter > 0 || e.Replayed || e.Passed || !e.RetryAt.IsZero()
+}
+
+// storedSendLog returns the log of a handler's event, or "".
+func (t *Task) storedSendLog(e *store.InboxEntry) (string, error) {
+	found, err := t.Process.Store.Sync().Checkpoints(t.Ctx, *e, record.SendsCursor)
+	if len(found) == 0 {
+		return record.SendsIn(&e.Event), err
+	}
+	return found[0].Value, err
+}
+
+// WithSendLog returns a copy of a job's start that has the log in itself, since the end of the job removes its cursors.
+func (t *Task) WithSendLog(start *store.InboxEntry) (*store.InboxEntry, error) {
+	if !hasFailedOrSnoozed(start) && !t.hasSendLog.Load() {
+		return start, nil
+	}
+	text, err := t.storedSendLog(start)
+	if errors.Is(err, store.ErrGone) { // The commit finds that out too.
+		return start, nil
+	}
+	if err != nil || text == "" {
+		return start, err
+	}
+	withLog := *start
+	return &withLog, record.SetSends(&withLog.Event, text)
 }

@@ -2,6 +2,7 @@ package record
 
 import (
 	"cmp"
+	"encoding/json"
 	"strconv"
 	"strings"
 	"time"
@@ -19,6 +20,7 @@ const (
 	jobKey     = inboxrow.JobRecord // in History: a [Job]
 	mendsMeta  = "quorate_mends"    // in the Meta of a start: how often its job was mended after it had ended as failed
 	errorsMeta = "quorate_errors"   // in the Meta of a start: the errors that its job had before it was mended
+	sendsMeta  = "quorate_sends"    // in the Meta of a start: the value of [SendsCursor] when its job ended as failed
 	parentTold = "quorate_told_of"  // in History: the parent has heard of an earlier end of this job
 )
 
@@ -204,6 +206,14 @@ func (j Job) StartAgain() (store.Event, bool) {
 
 // ErrorsBeforeMend returns the errors that [Job.StartAgain] has put into an event, as the text of an inbox row has them.
 func ErrorsBeforeMend(start *store.Event) string { return get[string](start.Meta, errorsMeta) }
+
+// SetSends puts the value of [SendsCursor] into the start of a job that ends as failed.
+func SetSends(start *store.Event, cursor string) error {
+	return start.Meta.Set(sendsMeta, json.RawMessage(cursor))
+}
+
+// SendsIn returns that value, or "".
+func SendsIn(start *store.Event) string { return string(get[json.RawMessage](start.Meta, sendsMeta)) }
 
 // MendsOf returns how often [Job.StartAgain] has made an event.
 func MendsOf(start *store.Event) int64 { return get[int64](start.Meta, mendsMeta) }

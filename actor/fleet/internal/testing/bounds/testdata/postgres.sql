@@ -1879,6 +1879,15 @@ BEGIN
 			'~'||to_char(greatest(period,beside),'FM00000000')||'/@'||left(encode(sha256(convert_to(id,'UTF8')),'hex'),24)||'/'||digest];
 		WITH t AS (INSERT INTO %2$s(token) VALUES(tokens[1]),(tokens[2]),(tokens[3]) ON CONFLICT(token) DO NOTHING RETURNING token)
 			SELECT count(*)>0 INTO is_new FROM t WHERE t.token=tokens[1];
+		tokens:=ARRAY['~'||to_char(period,'FM00000000')||'/'||substr(tokens[3],11)||':'||left(encode(sha256(convert_to(kind,'UTF8')),'hex'),16),
+			'~'||to_char(beside,'FM00000000')||'/'||substr(tokens[3],11)||':'||left(encode(sha256(convert_to(kind,'UTF8')),'hex'),16)];
+		IF NOT is_new THEN
+			IF coalesce((SELECT 1 FROM %2$s s WHERE s.token>substr(tokens[1],1,length(tokens[1])-17)||':' AND s.token<substr(tokens[1],1,length(tokens[1])-17)||';' ORDER BY s.token LIMIT 1),0)=0 THEN
+				RETURN false;
+			END IF;
+		END IF;
+		WITH t AS (INSERT INTO %2$s(token) VALUES(tokens[1]),(tokens[2]) ON CONFLICT(token) DO NOTHING RETURNING token)
+			SELECT count(*)>0 INTO is_new FROM t WHERE t.token=tokens[1];
 		IF NOT is_new THEN
 			RETURN false;
 		END IF;
@@ -1903,6 +1912,7 @@ BEGIN
 	envelope:='{"id":"'||replace(gen_random_uuid()::text,'-','')||'","kind":'||to_json(kind)::text||
 		',"created_time":"'||to_char(sent AT TIME ZONE 'UTC','YYYY-MM-DD"T"HH24:MI:SS.US"Z"')||'","received_time":null,"data":'||payload||
 		',"meta":{"quorate_transaction":"'||extract(epoch FROM pg_postmaster_start_time())::bigint::text||'/'||pg_current_xact_id()::text||'"'||
+		coalesce(',"quorate_once":"'||digest||'"','')||
 		CASE WHEN priority='' THEN '' ELSE ',"quorate_priority":'||priority END||'}}';
 	INSERT INTO %1$s(definition_id,execution_id,slot,due,event) VALUES(definition,id,slot_number,due_millis,envelope);
 	calls:=nextval(%3$L);
@@ -9037,7 +9047,8 @@ SELECT q.seq AS seq,q.execution_id AS id,
     END
       THEN 1
     ELSE 0
-  END AS starts
+  END AS starts,
+  q.due AS due
 FROM quorate_inbox q CROSS JOIN generate_series(1,(SELECT 1)) no_sort
 WHERE q.seq<?1
 ORDER BY q.seq DESC
@@ -14647,6 +14658,13 @@ SELECT $1::text,id,slot,due,event
 FROM w
 WHERE (w.own IN (SELECT k.token FROM k)) IS TRUE
 ORDER BY place;
+
+-- send
+WITH w(definition,id,slot,due,event) AS (VALUES (?,?,?,?,?))
+INSERT INTO quorate_inbox(definition_id,execution_id,slot,due,event)
+SELECT w.definition,w.id,w.slot,w.due,w.event
+FROM w
+WHERE (SELECT 1 FROM executions e WHERE e.id=w.id LIMIT 1) IS NULL;
 
 -- send
 WITH w(definition,target,slot,due,name,event) AS (SELECT unnest((SELECT ?)),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?))

@@ -6840,7 +6840,8 @@ SELECT q.seq AS seq,q.execution_id AS id,
     END
       THEN 1
     ELSE 0
-  END AS starts
+  END AS starts,
+  q.due AS due
 FROM quorate_inbox q
 WHERE q.seq<?1
 ORDER BY q.seq DESC
@@ -12248,6 +12249,13 @@ INSERT INTO quorate_inbox(definition_id,execution_id,slot,due,name,event) SELECT
 
 -- send
 INSERT INTO quorate_inbox(definition_id,execution_id,slot,due,name,event) VALUES (?,?,?,?,?,?);
+
+-- send
+WITH w(definition,id,slot,due,event) AS (VALUES (?,?,?,?,?))
+INSERT INTO quorate_inbox(definition_id,execution_id,slot,due,event)
+SELECT w.definition,w.id,w.slot,w.due,w.event
+FROM w
+WHERE (SELECT 1 FROM executions e WHERE e.id=w.id LIMIT 1) IS NULL;
 
 -- send
 WITH w(n,id,definition,target,slot,due,name,event) AS (VALUES (?,?,?,?,?,?,?,?))

@@ -139,7 +139,7 @@ func TestPagesReadNoInputsThatTheyDoNotShow(t *testing.T) {
 		})
 		time.Sleep(5 * time.Second)
 		db := s.meter()
-		for view, want := range map[string]string{"?": "6 too large jobs of failed", "?view=jobs": "6 failed", "?view=events": `parked2 start \d+s ago 1× too large`} {
+		for view, want := range map[string]string{"?": "6 too large jobs of failed", "?view=jobs": "6 failed", "?view=events": `parked2 start no\. \d+, sent .* \d+s ago 1× too large`} {
 			time.Sleep(2 * time.Second)
 			db.bytes.Store(0)
 			s.browse(view, want)

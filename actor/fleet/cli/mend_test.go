@@ -38,7 +38,7 @@ func TestFiltersCountAndMendOnlyWhatIsStuck(t *testing.T) {
 	inShop(t, func(s *shop) {
 		stuckShop(s)
 		s.cli("parked", `WAITS SINCE`, `other/1 +start +3s ago`)
-		s.browse("?view=events&prefix=other/", `Waiting since`, `other/1 start 3s ago`, "!acme")
+		s.browse("?view=events&prefix=other/", `Waiting since`, `other/1 start no\. \d+, sent .* 3s ago`, "!acme")
 		s.browse("do=replay&prefix=other/", `Retry 2 events\?`, "Rate")
 		s.cli("retry-step -prefix gift/", "no such execution to retry")
 		s.cli("retry-step other/1", "no workflow steps; .*mend it")

@@ -5,7 +5,7 @@ package batcher
 // batches, of which some run while the others wait.
 
 const (
-	staggeredFlights = 3
+	staggeredFlights = 4
 	// minStaggeredBatch is the size below which further requests cost more time than they save.
 	minStaggeredBatch = 256
 )

@@ -12,8 +12,8 @@ import (
 
 func TestStaggeredBatchesGrowWithTheLoad(t *testing.T) {
 	for _, c := range []struct{ callers, slots, largest int }{
-		{callers: 768, slots: 8, largest: 256},
-		{callers: 1536, slots: 8, largest: 512},
+		{callers: 1024, slots: 8, largest: 256},
+		{callers: 2048, slots: 8, largest: 512},
 		{callers: 1024, slots: 1, largest: 1024},
 	} {
 		faketime.Test(t, func(t *testing.T) {

@@ -21,15 +21,15 @@ func (e *Engine) runBlock(c *conn, setup, stmts []engine.Statement) ([]engine.Re
 	if len(split.rest) == 0 { // There is no write to protect, so the caller learns of a failure.
 		return e.runBlockUpTo(c, setup, stmts, end, nil)
 	}
-	return split.rejoin(e.runBlockUpTo(c, setup, split.rest, end, split.wakeUps))
+	return split.rejoin(e.runBlockUpTo(c, setup, split.rest, end, limitWakeUps(split.wakeUps)))
 }
 
-// runBlockUpTo runs a block that ends with a form of COMMIT, and then the wake-ups.
-func (e *Engine) runBlockUpTo(c *conn, setup, stmts []engine.Statement, commit engine.Statement, wakeUps []engine.Statement) ([]engine.Result, *failure) {
+// runBlockUpTo runs a block that ends with a form of COMMIT, and then the statements in after: see commitAndThen.
+func (e *Engine) runBlockUpTo(c *conn, setup, stmts []engine.Statement, commit engine.Statement, after []engine.Statement) ([]engine.Result, *failure) {
 	list := slices.Concat([]engine.Statement{beginBlock}, setup, stmts, []engine.Statement{commit})
-	results, f := e.commitAndWake(c, list, wakeUps)
+	results, f := e.commitAndThen(c, list, after)
 	if f != nil && f.undescribed && c.isIdle() {
-		results, f = e.runInPieces(c, list, wakeUps)
+		results, f = e.runInPieces(c, list, after)
 	}
 	if f == nil {
 		return results[1 : len(list)-1], nil
@@ -42,14 +42,14 @@ func (e *Engine) runBlockUpTo(c *conn, setup, stmts []engine.Statement, commit e
 
 // runInPieces asks for the types of each statement's parameters only when those before it have run.
 // They may have made its table, or set the search path or role by which it is found.
-func (e *Engine) runInPieces(c *conn, list, wakeUps []engine.Statement) ([]engine.Result, *failure) {
+func (e *Engine) runInPieces(c *conn, list, after []engine.Statement) ([]engine.Result, *failure) {
 	var results []engine.Result
 	for from := 0; from < len(list); {
 		to := from + 1
 		for to < len(list) && !hasAdapting(&list[to]) {
 			to++
 		}
-		piece, f := e.runPiece(c, list, wakeUps, from, to)
+		piece, f := e.runPiece(c, list, after, from, to)
 		if f != nil {
 			return nil, f
 		}
@@ -58,10 +58,10 @@ func (e *Engine) runInPieces(c *conn, list, wakeUps []engine.Statement) ([]engin
 	return results, nil
 }
 
-// runPiece runs list[from:to], where list ends with COMMIT. The wake-ups follow the last piece.
-func (e *Engine) runPiece(c *conn, list, wakeUps []engine.Statement, from, to int) (results []engine.Result, f *failure) {
+// runPiece runs list[from:to], where list ends with COMMIT. The statements in after follow the last piece.
+func (e *Engine) runPiece(c *conn, list, after []engine.Statement, from, to int) (results []engine.Result, f *failure) {
 	if to == len(list) {
-		results, f = e.commitAndWake(c, list[from:], wakeUps)
+		results, f = e.commitAndThen(c, list[from:], after)
 	} else {
 		results, f = e.runAfter(c, nil, list[from:to], engine.NotApplied)
 	}

@@ -286,9 +286,11 @@ func (iso *isolation) localSteps() (steps []string, args []engine.Value) {
 		args = append(args, engine.Text(iso.local[name]))
 	}
 	if iso.limits.time > 0 { // a lower limit of the server's stays
-		limit := millis(iso.limits.time) + "ms"
-		steps = append(steps, "CASE WHEN pg_catalog.current_setting('statement_timeout')::interval NOT BETWEEN '1ms' AND '"+limit+
-			"' THEN pg_catalog.set_config('statement_timeout','"+limit+"',true) END")
+		// The limit varies at random, so as a literal it would need a hundred prepared statements.
+		limit := engine.Text(millis(iso.limits.time) + "ms")
+		steps = append(steps, "CASE WHEN pg_catalog.current_setting('statement_timeout')::interval NOT BETWEEN '1ms' AND ?::interval"+
+			" THEN pg_catalog.set_config('statement_timeout',?,true) END")
+		args = append(args, limit, limit)
 	}
 	return steps, args
 }

@@ -2,6 +2,7 @@ package postgres
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/quorate/quorate/internal/sql/appsql"
 	"github.com/quorate/quorate/store/engine"
@@ -14,8 +15,7 @@ import (
 // execution's row. A trigger may catch a timeout's error, so the engine also checks the clock, and rolls back
 // statements that ran longer than a timeout.
 //
-// The session is reset afterwards as in realend.go, since the engine's own statements depend on it. That takes a second
-// round trip. Two Sync messages are never sent at once: PgBouncer may then give one client another's reply.
+// The session is reset afterwards: see reset.go.
 
 func beginsOwnTransaction(st engine.Statement) bool { return st.Name == appsql.OwnName }
 
@@ -33,7 +33,7 @@ func (e *Engine) runOwnTransaction(c *conn, stmts []engine.Statement, a allowanc
 		list.add(limitLocks(nameLimit, millis(a.lock)))
 	}
 	list.stmts = append(list.stmts, stmts[:first]...)
-	list.add(e.liftSettings(c, l), iso.localSettings())
+	list.add(joinSelects(e.liftSettings(c, l), iso.localSettings()))
 	for i, st := range stmts[first:] {
 		if i == 0 {
 			st.Name = appsql.Name
@@ -47,6 +47,11 @@ func (e *Engine) runOwnTransaction(c *conn, stmts []engine.Statement, a allowanc
 		list.add(limitLocks("", "0"))
 	}
 	return e.commitAndReset(c, list, iso)
+}
+
+// joinSelects merges two statements that only select expressions. Each statement has a fixed cost on the server.
+func joinSelects(first, second engine.Statement) engine.Statement {
+	return boundary(first.SQL+","+strings.TrimPrefix(second.SQL, "SELECT "), slices.Concat(first.Args, second.Args)...)
 }
 
 // sqlServersLockTimeout is the lock_timeout of the role or the database. The engine's login hides it, so it is looked up

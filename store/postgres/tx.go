@@ -225,7 +225,7 @@ func (t *tx) Commit(ctx context.Context) error {
 		return ended(ctx).toError("commit")
 	}
 	f := t.e.interruptibly(ctx, t.c, func(c *conn) *failure {
-		_, f := t.e.commitAndWake(c, []engine.Statement{end}, t.wakeUps)
+		_, f := t.e.commitAndThen(c, []engine.Statement{end}, limitWakeUps(t.wakeUps))
 		return f
 	})
 	t.release()

@@ -84,13 +84,21 @@ func (s wakeUpSplit) originalIndex(index int) int {
 	return max(index, 0) // A failure of the setup has no statement to point at if the rest is empty.
 }
 
-// commitAndWake runs statements that end with COMMIT, and then the wake-ups. It returns the outcome of the statements.
-func (e *Engine) commitAndWake(c *conn, stmts, wakeUps []engine.Statement) ([]engine.Result, *failure) {
+// limitWakeUps returns the wake-ups behind a limit on locks. The server holds back its reply to COMMIT while they wait
+// for other transactions that notify.
+func limitWakeUps(wakeUps []engine.Statement) []engine.Statement {
+	if len(wakeUps) == 0 {
+		return nil
+	}
+	return slices.Concat([]engine.Statement{limitLocks("", lockTimeout())}, wakeUps)
+}
+
+// commitAndThen runs stmts, which end with COMMIT, and returns their outcome. The statements in after follow in the same
+// round trip, and their results and errors are discarded.
+func (e *Engine) commitAndThen(c *conn, stmts, after []engine.Statement) ([]engine.Result, *failure) {
 	list := stmts
-	if len(wakeUps) > 0 {
-		// The server holds back its reply to COMMIT while the wake-ups wait for other transactions that notify.
-		limit := limitLocks("", lockTimeout())
-		list = slices.Concat(stmts, []engine.Statement{limit}, wakeUps)
+	if len(after) > 0 {
+		list = slices.Concat(stmts, after)
 	}
 	j, f := e.newJob(list, engine.Unknown)
 	if f != nil {

@@ -45,7 +45,6 @@ type conn struct {
 	born        time.Time
 	statements  statements
 	args        arguments
-	out         sendBuffer
 	rows        rowbuffer.Buffer
 	compression compression
 	session     sessionState

@@ -135,26 +135,11 @@ func (c *conn) run(j *job) (_ []engine.Result, f *failure) {
 		return nil, f
 	}
 	p := c.pg.StartPipeline(context.Background())
-	c.reserve(j)
-	var last unnamed
-	for i := range j.stmts {
-		st, a := &j.stmts[i], &c.args
-		a.set(st, types[st.SQL])
-		switch plan := plans[i]; {
-		case plan != nil:
-			p.SendQueryStatement(plan.desc, a.values, a.formats, plan.formats)
-		case last.serves(st, a.types):
-			p.SendQueryPrepared("", a.values, a.formats, nil)
-		default:
-			p.SendQueryParams(j.texts[i].render(st.Args), a.values, a.types, a.formats, nil)
-			last = unnamed{st: st, types: append(last.types[:0], a.types...)}
-		}
-	}
 	// The last message ends the transaction. If it could not be written in full
 	// there is nothing to end: the server undoes what it has done. A COMMIT stands
 	// before it, and may have arrived.
-	c.lost, c.unconfirmed = j.lost, false
-	if err := p.Sync(); err != nil {
+	c.unconfirmed = false
+	if err := c.send(p, j, plans, types); err != nil {
 		_ = p.Close()
 		if j.commits {
 			return nil, c.broken(j.lost, err)
@@ -173,22 +158,6 @@ func (c *conn) run(j *job) (_ []engine.Result, f *failure) {
 		return nil, f
 	}
 	return results, nil
-}
-
-// unnamed is the statement that was last sent as a text. The server keeps it until the next one.
-type unnamed struct {
-	st    *engine.Statement
-	types []uint32
-}
-
-// serves reports whether st can run without being parsed again. The commits of a batch often have the same
-// statement, and its tables cannot change while the transaction has them locked.
-func (u *unnamed) serves(st *engine.Statement, types []uint32) bool {
-	if u.st == nil {
-		return false
-	}
-	areApplications := u.st.Name == appsql.Name && st.Name == appsql.Name
-	return areApplications && u.st.SQL == st.SQL && slices.Equal(u.types, types)
 }
 
 // receive reads the results, up to the word that the transaction has ended.

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"math"
+	"strings"
 	"sync"
 	"sync/atomic"
 	"unicode/utf8"
@@ -126,6 +127,7 @@ func (s *Store) PrepareCommit(c *Commit) (*Write, error) {
 	if r.Data, err = encodeExecution(e, version, l.stateLimit(e, r.List)); err != nil {
 		return nil, err
 	}
+	w.state.shareHistoryWith(r.Data)
 	size, err := w.addSideEffects(l, c, now)
 	if err != nil {
 		return nil, err
@@ -201,6 +203,22 @@ func encodeExecution(e *Execution, version int64, limit int) (string, error) {
 		return "", err
 	}
 	return data, nil
+}
+
+// minSharedHistory is the size below which a second copy of a History does not matter.
+const minSharedHistory = 4 << 10
+
+// shareHistoryWith makes a large History refer to its copy in the encoded document, so that a waiting commit need not
+// hold both. A finished job's History is mostly its input. An execution that continues is left alone, because its cached
+// state would keep the whole document in memory.
+func (e *Execution) shareHistoryWith(document string) {
+	history := e.History.Raw()
+	if e.Status != StatusDone || len(history) < minSharedHistory {
+		return
+	}
+	if at := strings.Index(document, history); at >= 0 {
+		e.History = makeObject(document[at : at+len(history)])
+	}
 }
 
 // inList prefixes the field of a validation error with list[i]. Building the name only after an error keeps valid

@@ -14,7 +14,7 @@ import (
 // replies. If a message is sent to the run without a priority, it inherits the run's priority once it has waited for
 // half a second.
 //
-// A process keeps about 100,000 ready executions per definition in memory. If the backlog is larger, the process
+// A process keeps only a part of a large backlog in memory: see [Fleet.Run]. It therefore
 // also searches the database for jobs with a priority above 0, and for workflow runs that [Method.Enqueue] started
 // with such a priority. The search skips runs that use [At], or both [For] and [WithReuse]. For those runs and all
 // other events, including replies to an urgent run, the priority applies only once the process has read that far

@@ -84,3 +84,12 @@ func TestFloodBesideItsEqualsCostsNoFurtherReads(t *testing.T) {
 		t.Errorf("the flood was set aside after %d events", n)
 	}
 }
+
+func TestFloodOfJobsStaysInTheInbox(t *testing.T) {
+	const size = 20_000
+	r := newRig(t, 1, Definition{Name: "order", Job: true}, other)
+	r.readUntil(t, size, func() bool { return r.mailbox("other", "a") != nil })
+	if n := r.definitions["order"].mailboxCount(); n > r.cfg.ReadAhead+r.cfg.Feed.Page {
+		t.Errorf("%d of %d jobs wait in memory", n, size)
+	}
+}

@@ -169,12 +169,21 @@ func (c *Core) room(d *definition) feed.Room {
 }
 
 // mayStopReadingEarly reports whether the feed has read enough events of d even if fewer than Config.ReadAhead
-// mailboxes can run. That requires that the events fill Config.StageBytes, that no unread event could be the next to
-// run, and that the events in memory can keep the workers busy.
+// mailboxes can run, because the events are large.
 func (c *Core) mayStopReadingEarly(d *definition) bool {
-	if d.eventBytes < c.cfg.StageBytes {
-		return false
-	}
+	return d.eventBytes >= c.cfg.StageBytes/2 && c.hasNextJobsInMemory(d)
+}
+
+// mayLeaveNewEventsUnread reports whether the new events of d should join its backlog in the database. That is the case
+// if there is no room for them, or if they would only wait in memory behind enough other jobs.
+func (c *Core) mayLeaveNewEventsUnread(d *definition) bool {
+	room := c.room(d)
+	return room == feed.Full || room == feed.Busy && c.hasNextJobsInMemory(d)
+}
+
+// hasNextJobsInMemory reports whether the events of d in memory can keep the workers busy, and no unread event could be
+// the next to run.
+func (c *Core) hasNextJobsInMemory(d *definition) bool {
 	// Only jobs without groups start in the order of the inbox. Other definitions take turns between ids or groups, so
 	// an event far behind may be the next to run.
 	if startsInOrder := d.Job && !d.Grouped; !startsInOrder {

@@ -54,8 +54,21 @@ func (ex *Executor) submit() submission {
 	// The commit of a direct call is sent by awaitCommit.
 	if !ex.task.IsDirect() {
 		ex.task.SubmitHandled(&ex.batch.commit)
+		ex.releaseJobHistory()
 	}
 	return submission{hasCommit: true, stoppedTimers: stoppedTimers, lostTicks: lostTicks}
+}
+
+// releaseJobHistory frees a copy of a job's input while its commit waits. The submitted write has an equal History, which
+// shares its bytes with the encoded document.
+func (ex *Executor) releaseJobHistory() {
+	x := ex.batch.commit.Execution
+	if !ex.def.Job || x == ex.Stored { // Other goroutines may read the stored state.
+		return
+	}
+	if next := ex.task.Submitted.Next(); next != nil {
+		x.History = next.History
+	}
 }
 
 // Commit waits for the commit that Submit has prepared. After a success it updates ex.Stored, does the logging and

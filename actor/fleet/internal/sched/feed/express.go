@@ -22,7 +22,7 @@ import (
 
 const (
 	// expressInterval is the minimum pause between two lists.
-	expressInterval = 200 * time.Millisecond
+	expressInterval = 50 * time.Millisecond
 	// expressPauseFactor lengthens the pause after a slow list, to this multiple of the list's duration.
 	expressPauseFactor = 8
 	// One fetch reads at most maxFetchExecutions executions. An execution with maxFetchStarts or more waiting starts is

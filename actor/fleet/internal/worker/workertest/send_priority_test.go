@@ -124,6 +124,32 @@ func TestPriorityPassesABacklogThatIsNotRead(t *testing.T) {
 	})
 }
 
+func TestUrgentJobPassesABacklogSoon(t *testing.T) {
+	inMemory(t, func(t *testing.T, eng engine.Engine) {
+		began := make(chan struct{})
+		f := open(t, eng)
+		job := fleet.Job(f, "job", func(_ context.Context, in string) (none, error) {
+			if in == "urgent" {
+				began <- struct{}{}
+			}
+			time.Sleep(10 * time.Millisecond)
+			return none{}, nil
+		}, fleet.WithConcurrency(1))
+		harness.Flood(t, f, "job", "job/%d", fleet.Start, 7000, emptyInput)
+		run(t, f)
+		time.Sleep(time.Second)
+		for i := range 5 {
+			time.Sleep(time.Duration(i) * 13 * time.Millisecond)
+			sent := time.Now()
+			sendNamed(t, job, fmt.Sprint("urgent/", i), "urgent", fleet.Priority(4))
+			<-began
+			if waited := time.Since(sent); waited > 100*time.Millisecond {
+				t.Errorf("urgent job %d has waited %v", i, waited)
+			}
+		}
+	})
+}
+
 // Only Enqueue knows that no message is on its way to the run before the start.
 func TestEnqueuedRunPassesABacklogThatIsNotRead(t *testing.T) {
 	inMemory(t, func(t *testing.T, eng engine.Engine) {

@@ -68,7 +68,7 @@ func (s *shop) play(seed uint64) {
 	for n := range 24 {
 		switch verb := r.IntN(8); {
 		case verb < 4:
-			s.place(fmt.Sprint("order/", n), pick(r, inStep, inStep, byCall, byChild, withOwnAttempts, refused), r.IntN(4) == 0)
+			s.place(fmt.Sprint("order/", n), pick(r, asJob, asJob, inStep, inStep, byCall, byChild, withOwnAttempts, refused), r.IntN(3) == 0)
 		case verb < 6:
 			s.book.isDown = !s.book.isDown
 			s.isDown.Store(s.book.isDown)
@@ -94,7 +94,11 @@ func (s *shop) place(id string, way shipping, byOtherCode bool) {
 	if o.isRenamed {
 		in = renamedParcel{way, id, price}
 	}
-	_, err := s.worker.Send(s.t.Context(), "order", id, fleet.Start, in).Await(s.t.Context())
+	definition := "order"
+	if way == asJob {
+		definition = "ship"
+	}
+	_, err := s.worker.Send(s.t.Context(), definition, id, fleet.Start, in).Await(s.t.Context())
 	must(s.t, err)
 	s.book.open = append(s.book.open, o)
 }

@@ -7,10 +7,11 @@ import (
 
 // Outages and renamed fields: docs/workflows.md and docs/jobs.md.
 
-// shipping is how the run of an order reaches the carrier.
+// shipping is how an order reaches the carrier.
 type shipping string
 
 const (
+	asJob           shipping = "as a job, without a run"
 	inStep          shipping = "in a step"
 	byCall          shipping = "by a call"
 	byChild         shipping = "by a child"

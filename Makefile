@@ -198,7 +198,7 @@ simulate: ## Simulate the scheduler with SEEDS (default 10000) seeds from FROM o
 	QUORATE_LONG=1 $(GO) test ./actor/fleet/flow -count 1 -timeout 0 -run 'MarkerInAnyPosition|EditedCodeSideBySide' -flow.seeds $${EDITS:-500}
 	$(GO) test ./actor -count 1 -timeout 0 -run NoDisturbance -from $${FROM:-1} -seeds $${LOADS:-1000}
 	$(GO) test ./actor/fleet/internal/testing/model -count 1 -timeout 0 -run Seeds -from $${FROM:-1} -seeds $${SCRIPTS:-2000}
-	$(GO) test ./actor/fleet/internal/testing/metamorphic -count 1 -timeout 0 -run 'Seeds|TestVersion|TestEdit' -from $${FROM:-1} -seeds $${PROGRAMS:-500}
+	$(GO) test ./actor/fleet/internal/testing/metamorphic -count 1 -timeout 0 -run 'Seeds|TestVersion|TestEdit|TestOutage|TestRenamed' -from $${FROM:-1} -seeds $${PROGRAMS:-500}
 
 .PHONY: simulate-faults
 simulate-faults: ## Put known faults into the fleet, one at a time, and see the simulation find each; FAULTS is a pattern for their names

@@ -161,7 +161,8 @@ func (s *shop) compare() error {
 		status := harness.StatusOf(s.t, s.worker, definition)
 		shown += status.Parked.N + status.Stranded.Runs.N
 	}
-	if shown != len(s.book.open) {
+	// A run and its job may both wait for other code.
+	if open := len(s.book.open); shown < open || shown > 2*open {
 		return fmt.Errorf("the status shows %d orders, want %+v", shown, s.book.open)
 	}
 	return nil

@@ -93,8 +93,6 @@ var featureFaults = []fault{
 	{"a run gets no reply", "executor/handlers/commit.go", "replies.Forward(&ex.batch.commit, ex.batch.events)", "_ = replies.Forward"},
 	{"a job that a run has called is parked", "executor/handlers/given_up_jobs.go", "case isCalled:", "case isCalled && false:"},
 	{"a child's permanent error does not reach its parent", "executor/handlers/given_up_jobs.go", "&& record.StartsChild(e)", "&& false"},
-	{"an outage refunds an order", "../flow/execute.go", "p.Halt || p.HasDefaultAttempts", "p.Halt"},
-	{"an order with a renamed field is shipped", "format/record/payload.go", "if !p.IsTyped {", "if true {"},
 	{"a parent cancels others at its child's id", "rules/lifecycle/cancel.go", "case !record.Cancels(&c.Request.Event, c.Parent.Value):", "case false:"},
 	{"a replay writes and publishes again", "../flow/effect.go", "o.State == runlog.Done || ", ""},
 	{"what a run shows is not stored", "../flow/show.go", "return m.turn.Journal.Show(value)", "_ = value; return nil"},
@@ -123,9 +121,6 @@ var metamorphicFaults = []fault{
 	{"metamorphic: old code misses a marker behind an added step", "../flow/guess_marker.go", "return !r.mayComeTo(marker)",
 		"before := r.m.log.neighbour(marker, -1)\n\treturn (before == nil || r.declared[before.Name] != nil) && !r.mayComeTo(marker)"},
 	{"metamorphic: a mended event comes after later ones", "rules/lifecycle/unbegun.go", "cause == OutOfAttempts && !standsAlone", "false && !standsAlone"},
-	{"metamorphic: an outage fails a step", "../flow/execute.go", "p.Halt || p.HasDefaultAttempts", "p.Halt"},
-	{"metamorphic: a renamed input is read as zero", "format/record/payload.go", "if !p.IsTyped {", "if true {"},
-	{"metamorphic: a renamed state begins again", "../state.go", "err != nil || stored == memo", "true"},
 	{"metamorphic: a busy run refuses a call", "../flow/waiting.go", "case m.isClosing():", "case true:"},
 	{"metamorphic: a read takes every execution for new", "sched/feed/feed.go", "f.deliverRow(e, wasUnstored)", "f.deliverRow(e, wasUnstored || true)"},
 	{"metamorphic: a step that has got no worker is done", "../flow/execute.go", "m.log.set(o.Entry, runlog.Waiting)\n\t\t}\n\t\treturn nil", "m.log.succeed(o.Entry, nil)\n\t\t}\n\t\treturn nil"},
@@ -140,6 +135,18 @@ var defaultFaults = []fault{
 	{"default: a renamed state begins again", "../state.go", "err != nil || stored == memo", "true"},
 }
 
+// orderFaults and deploymentFaults are some of those again, for the model and for the generated programs.
+var orderFaults = []fault{
+	{"an outage refunds an order", "../flow/execute.go", "p.Halt || p.HasDefaultAttempts", "p.Halt"},
+	{"an order with a renamed field is shipped", "format/record/payload.go", "if !p.IsTyped {", "if true {"},
+}
+
+var deploymentFaults = []fault{
+	{"metamorphic: an outage fails a step", "../flow/execute.go", "p.Halt || p.HasDefaultAttempts", "p.Halt"},
+	{"metamorphic: a renamed input is read as zero", "format/record/payload.go", "if !p.IsTyped {", "if true {"},
+	{"metamorphic: a renamed state begins again", "../state.go", "err != nil || stored == memo", "true"},
+}
+
 // Without -mutate this only checks that the faults still fit the code.
 func TestFaultsAreFound(t *testing.T) {
 	plant(t, faults, "-run", "TestSeeds|TestRareCases", "-failfast", ".", "-seeds", "5000", "-failures", "1")
@@ -147,8 +154,10 @@ func TestFaultsAreFound(t *testing.T) {
 	plant(t, lifecycleFaults, "-failfast", "../model", "-failures", "1", "-shrink=false")
 	plant(t, featureFaults, "-failfast", "../model", "-failures", "1", "-shrink=false")
 	plant(t, crowdFaults, "-failfast", "../model", "-failures", "1", "-shrink=false")
-	plant(t, metamorphicFaults, "-run", "Test(Outage|Renamed|Seeds)/sqlite", "-failfast", "../metamorphic", "-seeds", "200", "-failures", "1")
+	plant(t, metamorphicFaults, "-run", "TestSeeds/sqlite", "../metamorphic", "-seeds", "200", "-failures", "1")
 	plant(t, defaultFaults, "-run", "^Test(Outage|Renamed|JSONOf)", "-failfast", "../../../flow")
+	plant(t, orderFaults, "-run", "TestOrders", "-failfast", "../model")
+	plant(t, deploymentFaults, "-run", "^Test(Outage|Renamed)/sqlite", "-failfast", "../metamorphic", "-failures", "1")
 }
 
 // plant expects go test with args to name a failing seed or case for each fault.

@@ -7,6 +7,7 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet/internal/admin/joblist"
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
+	"github.com/quorate/quorate/actor/fleet/internal/report/standing"
 	"github.com/quorate/quorate/actor/fleet/internal/rules/lifecycle"
 	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/internal/sql/jobrows"
@@ -27,7 +28,7 @@ const (
 	// the end of a pause or suspension.
 	JobQueued = JobState(jobrows.Queued)
 	// JobRunning means that the job's function has been running for at least a second. Shorter attempts are never
-	// reported as running.
+	// reported as running. If the last worker dies, the job is queued or retrying once that worker's lease has ended.
 	JobRunning = JobState(jobrows.Running)
 	// JobRetrying means that an attempt has failed, and the job is waiting for its next attempt.
 	JobRetrying = JobState(jobrows.Retrying)
@@ -103,6 +104,10 @@ func (a *address) info(ctx context.Context, id string) (JobInfo, error) {
 	}
 	x, start, err := a.Fleet.queued.Job(ctx, a.Definition, id)
 	if err != nil {
+		return JobInfo{}, err
+	}
+	served := standing.Served{Store: a.Fleet.store.Sync()}
+	if err := served.Correct(ctx, start); err != nil {
 		return JobInfo{}, err
 	}
 	info := jobInfo(x, start)

@@ -18,6 +18,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/report/standing"
 	"github.com/quorate/quorate/actor/fleet/internal/report/words"
 	"github.com/quorate/quorate/actor/fleet/internal/rules/lifecycle"
+	"github.com/quorate/quorate/internal/base/errortext"
 	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/internal/sql/inboxrow"
 	"github.com/quorate/quorate/internal/sql/jobrows"
@@ -227,6 +228,12 @@ func (f *Fleet) Inspect(ctx context.Context, id string) (*Inspection, error) {
 	// In this order, an event that creates the execution meanwhile is not missed.
 	if in.Waiting, err = f.store.Sync().Waiting(ctx, id, names...); err != nil {
 		return nil, err
+	}
+	served := standing.Served{Store: f.store.Sync()}
+	for i := range in.Waiting {
+		if err := served.Correct(ctx, &in.Waiting[i]); err != nil {
+			return nil, err
+		}
 	}
 	x, missing := f.store.Load(ctx, id).Await(ctx)
 	if missing == nil {
@@ -572,8 +579,9 @@ func clockTime(t time.Time) string { return t.UTC().Format("15:04:05 MST on 2 Ja
 
 // sentence ends one, with the first line of a reason if there is any.
 func sentence(text, reason string) string {
+	const longReason = 1000
 	if reason, _, _ = strings.Cut(reason, "\n"); reason != "" {
-		text += ": " + reason
+		text += ": " + errortext.Shorten(reason, longReason)
 	}
 	return strings.TrimSuffix(text, ".") + "."
 }

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 
+	"github.com/quorate/quorate/actor/fleet/internal/report/standing"
 	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/internal/sql/jobrows"
 	"github.com/quorate/quorate/store"
@@ -47,6 +48,7 @@ func (f *Fleet) countJobs(ctx context.Context, all []Status, announced map[strin
 	if err != nil {
 		return fmt.Errorf("count jobs: %w", err)
 	}
+	served := standing.Served{Store: s}
 	for i, status := range jobs {
 		status.Jobs = &JobCounts{
 			Scheduled: store.Count(open[i][jobrows.Scheduled]),
@@ -57,6 +59,16 @@ func (f *Fleet) countJobs(ctx context.Context, all []Status, announced map[strin
 			Done:      finished[2*i],
 			Failed:    status.Failed,
 			Cancelled: finished[2*i+1],
+		}
+		if counts := status.Jobs; counts.Running.N > 0 && status.Processes == 0 {
+			isServed, err := served.Has(ctx, status.DefinitionID)
+			if err != nil {
+				return err
+			}
+			if !isServed {
+				counts.Queued = store.Count{N: counts.Queued.N + counts.Running.N, More: counts.Queued.More || counts.Running.More}
+				counts.Running = store.Count{}
+			}
 		}
 	}
 	return nil

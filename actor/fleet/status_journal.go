@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
@@ -164,16 +165,29 @@ func (r *storedRun) position() string {
 	if r == nil || r.x.Status.Finished() {
 		return ""
 	}
+	if r.header.Cancelled {
+		return strings.TrimSpace("It has been cancelled, and ends after its children and compensations. " + r.openSteps())
+	}
+	return r.openSteps()
+}
+
+func (r *storedRun) openSteps() string {
 	open := slices.DeleteFunc(r.header.ByRelevance(r.entries), func(e *runlog.Entry) bool { return !e.IsAwaited() })
 	if len(open) == 0 {
 		return ""
 	}
-	text := r.describe(open[0])
-	if len(open) > 1 {
-		text += fmt.Sprintf(" Other open steps: %d.", len(open)-1)
+	text, others := r.describe(open[0]), len(open)-1
+	// The run cannot end a wait for a message by itself, so that is always named.
+	receive := slices.IndexFunc(open, func(e *runlog.Entry) bool { return e.Kind == runlog.Receive })
+	if receive > 0 {
+		text += " " + r.describe(open[receive])
+		others--
+	}
+	if others > 0 {
+		text += fmt.Sprintf(" Other open steps: %d.", others)
 	}
 	unread := slices.IndexFunc(r.entries, func(e *runlog.Entry) bool { return e.Kind == runlog.Message && e.Open() })
-	if unread >= 0 && open[0].Kind == runlog.Receive { // perhaps its name is misspelt
+	if unread >= 0 && receive >= 0 { // perhaps its name is misspelt
 		text += fmt.Sprintf(" It has a message %q that it has not asked for.", r.entries[unread].Name)
 	}
 	return text

@@ -10,6 +10,7 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/internal/admin/joblist"
+	"github.com/quorate/quorate/actor/fleet/internal/ops/oncall"
 	"github.com/quorate/quorate/actor/fleet/internal/report/words"
 	"github.com/quorate/quorate/internal/sql/jobrows"
 )
@@ -20,6 +21,8 @@ type counted struct {
 	age    time.Duration // of the large counts
 	// inexact is why those have stopped early, or nil.
 	inexact error
+	// records are shown beside them.
+	records oncall.Records
 }
 
 // countJobs counts exactly as often as exact allows.
@@ -30,6 +33,14 @@ func countJobs(ctx context.Context, f *fleet.Fleet, exact *joblist.ExactCounts) 
 	}
 	c.census, c.age, c.inexact = exact.Refine(ctx, f.Store().Sync(), quick)
 	return c, nil
+}
+
+func (c counted) recordTable() *table {
+	t := newTable("", "RECORDS", " COUNT", " LAST CHANGE")
+	for _, r := range c.records {
+		t.add(line(r.DefinitionID, 30), words.Count(r.Count), words.Ago(r.ChangedAt))
+	}
+	return t
 }
 
 // isLong reports whether a definition has more work in some open state than a status counts.

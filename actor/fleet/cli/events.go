@@ -147,9 +147,10 @@ func (c *call) canMend(g store.FailedGroup, latest []store.InboxEntry) (bool, er
 }
 
 // printLongError prints the first error of which a table shows only a line, such as a panic with its stack.
-func (c *call) printLongError(entries []store.InboxEntry) {
+func (c *call) printLongError(entries []store.InboxEntry, onlyWithLines bool) {
 	for _, e := range entries {
-		if text := strings.TrimSpace(inboxrow.Readable(e.Error)); strings.Contains(text, "\n") {
+		text := strings.TrimSpace(inboxrow.Readable(e.Error))
+		if strings.Contains(text, "\n") || !onlyWithLines && len(text) > errorWidth {
 			fmt.Fprintf(c.out, "\nThe error of event %d\n  %s\n", e.Seq, indented(text))
 			return
 		}

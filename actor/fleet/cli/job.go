@@ -11,6 +11,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/actor/fleet/internal/ops/oncall"
 	"github.com/quorate/quorate/actor/fleet/internal/report/words"
+	"github.com/quorate/quorate/internal/base/errortext"
 	"github.com/quorate/quorate/store"
 )
 
@@ -18,7 +19,7 @@ import (
 const errorWidth = 200
 
 // showJob prints the attempts and the input of a job. job may be nil.
-func (c *call) showJob(id string, job *fleet.JobInfo) {
+func (c *call) showJob(id string, job *fleet.JobInfo, failedAt time.Time) {
 	if job == nil {
 		return
 	}
@@ -33,6 +34,9 @@ func (c *call) showJob(id string, job *fleet.JobInfo) {
 		fmt.Fprintf(c.out, ", sent %s", words.Stamp(job.SentAt))
 	}
 	fmt.Fprintln(c.out)
+	if !failedAt.IsZero() {
+		fmt.Fprintf(c.out, "  last attempt: failed %s (%s)\n", words.Stamp(failedAt), words.Ago(failedAt))
+	}
 	if !job.BeganAt.IsZero() {
 		fmt.Fprintf(c.out, "  last attempt: began %s, took %s", words.Stamp(job.BeganAt), job.Took.Round(time.Millisecond))
 		if job.Process != "" {
@@ -75,6 +79,16 @@ func (c *call) showWholeError(job *fleet.JobInfo) {
 
 func indented(text string) string {
 	return strings.NewReplacer("\r\n", "\n  ", "\n", "\n  ").Replace(text)
+}
+
+// showLongError prints the error of an execution that is no job, if the sentence about it has only a part. x may be nil.
+func (c *call) showLongError(x *store.Execution) {
+	if x == nil || !x.Status.Finished() {
+		return
+	}
+	if text := strings.TrimSpace(x.Error); text != errortext.Brief(text) {
+		fmt.Fprintf(c.out, "\nThe error\n  %s\n", indented(text))
+	}
 }
 
 // newJobTable returns the table of status for the definitions that are jobs.

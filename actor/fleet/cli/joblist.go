@@ -22,6 +22,8 @@ type listedJob struct {
 	Step string `json:",omitempty"`
 	// AwaitedCode says which other code a run waits for.
 	AwaitedCode string `json:",omitempty"`
+	// FailedAt is when the last attempt of a parked or retrying job has ended.
+	FailedAt time.Time `json:",omitzero"`
 }
 
 // jobs lists jobs and runs, the newest first, or acts on them.
@@ -194,7 +196,7 @@ func (c *call) listNewestJobs() error {
 }
 
 func listedJobOf(row *joblist.Row) *listedJob {
-	return &listedJob{row.ID, row.Definition, infoOf(row), row.Step.Step, row.AwaitedCode}
+	return &listedJob{row.ID, row.Definition, infoOf(row), row.Step.Step, row.AwaitedCode, row.FailedAt}
 }
 
 func infoOf(row *joblist.Row) fleet.JobInfo {
@@ -206,7 +208,7 @@ func jobRow(row *joblist.Row) []string {
 	if row.Attempts > 0 {
 		attempts = fmt.Sprint(row.Attempts)
 	}
-	when := row.At
+	when := row.When()
 	if row.State == jobrows.Scheduled {
 		when = row.NextAttempt
 	}
@@ -214,7 +216,11 @@ func jobRow(row *joblist.Row) []string {
 	if row.AwaitedCode != "" {
 		trouble = "waits for other code: " + row.AwaitedCode
 	}
-	return []string{line(row.ID, idWidth), line(row.Definition, 30), string(row.State), attempts, words.Ago(when), inputCell(new(infoOf(row))), errorLine(trouble, 60)}
+	state := string(row.State)
+	if row.IsCancelling() {
+		state += " (cancelling)"
+	}
+	return []string{line(row.ID, idWidth), line(row.Definition, 30), state, attempts, words.Ago(when), inputCell(new(infoOf(row))), errorLine(trouble, 60)}
 }
 
 // inputCell returns the beginning of a job's input.

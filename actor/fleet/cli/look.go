@@ -48,6 +48,9 @@ func status(c *call) error {
 		if err != nil {
 			return err
 		}
+		if jobs.records, err = oncall.CountRecords(c, c.Store().Sync(), all); err != nil {
+			return err
+		}
 		queues, err := hidden.Of(c.Fleet).StoreQueues(c, all)
 		if err != nil {
 			return err
@@ -97,7 +100,7 @@ func printStatus(out io.Writer, self string, all []fleet.Status, counted counted
 			cells := jobCells(cmp.Or(s.Jobs, oncall.ByState(counted.census[s.DefinitionID])))
 			jobs.add(slices.Concat([]string{name, lateness}, cells, []string{runBy})...)
 		}
-		if s.Jobs == nil {
+		if s.Jobs == nil && !counted.records.IsAllOf(&s) {
 			t.add(name, lateness, words.Count(s.Due), words.Count(s.Retrying), words.Count(s.Parked), words.Count(s.Delayed), words.Count(s.Running), words.Count(s.Failed), runBy)
 		}
 
@@ -174,7 +177,7 @@ func printStatus(out io.Writer, self string, all []fleet.Status, counted counted
 			to.add(name, what, listing("list -by error -status failed"+only, jobrows.Failed))
 		}
 	}
-	for _, counts := range []*table{jobs, t} {
+	for _, counts := range []*table{jobs, t, counted.recordTable()} {
 		if len(counts.rows) > 1 {
 			counts.print(out)
 			fmt.Fprintln(out)
@@ -377,6 +380,10 @@ func show(c *call) error {
 			Earlier  []fleet.JobInfo   `json:",omitempty"`
 		}{in, entriesJSON(in.Waiting), h.labels, h.timeline.Rows, h.changes, earlier.jobs})
 	}
+	times, err := selection.TimesOf(c, c.Fleet, in)
+	if err != nil {
+		return err
+	}
 	standing := selection.StandingOf(in)
 	x := in.Execution
 	if standing.Status == fleet.StatusQueued {
@@ -387,8 +394,8 @@ func show(c *call) error {
 		}
 	} else if x != nil {
 		c.printStanding(x.DefinitionID, id, standing)
-		if !x.CreatedAt.IsZero() {
-			fmt.Fprintf(c.out, ", created %s (%s)", words.Stamp(x.CreatedAt), words.Ago(x.CreatedAt))
+		if !times.CreatedAt.IsZero() {
+			fmt.Fprintf(c.out, ", created %s (%s)", words.Stamp(times.CreatedAt), words.Ago(times.CreatedAt))
 		}
 		if plan.CountsChanges(x.Version) {
 			fmt.Fprintf(c.out, ", %s\n", number(int(x.Version), "commit"))
@@ -406,7 +413,10 @@ func show(c *call) error {
 		return err
 	}
 	c.explainClash(id, in)
-	c.showJob(id, in.Job)
+	c.showJob(id, in.Job, times.FailedAt)
+	if in.Job == nil {
+		c.showLongError(x)
+	}
 	family, err := fanout.Read(c, c.Fleet, id, in)
 	if err != nil {
 		return err
@@ -433,7 +443,7 @@ func show(c *call) error {
 		if n := len(in.Waiting); n > 50 {
 			fmt.Fprintf(c.out, "  … and %d more\n", n-50)
 		}
-		c.printLongError(in.Waiting)
+		c.printLongError(in.Waiting, in.Job != nil)
 	}
 	if len(in.Replies) > 0 {
 		fmt.Fprintln(c.out, "\nReplies (up to 10)")

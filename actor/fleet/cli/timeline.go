@@ -86,7 +86,10 @@ func (c *call) printTimeline(all timeline.Timeline) {
 
 func (c *call) printNotes(notes []timeline.Note) {
 	for _, n := range notes {
-		fmt.Fprintln(c.out, "     ", strings.TrimSpace(line(n.Text, 200)+" "+line(n.Execution, idWidth)))
+		fmt.Fprintln(c.out, "     ", strings.TrimSpace(line(n.Text, 300)+" "+line(n.Execution, idWidth)))
+		for text := range strings.Lines(n.Whole) {
+			fmt.Fprintln(c.out, "       ", strings.TrimRight(text, "\r\n"))
+		}
 	}
 }
 

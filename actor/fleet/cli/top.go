@@ -102,7 +102,10 @@ func (c *call) look(ctx context.Context, exact *joblist.ExactCounts) (l look, er
 		return l, err
 	}
 	l.at = time.Now()
-	l.jobs, err = countJobs(ctx, c.Fleet, exact)
+	if l.jobs, err = countJobs(ctx, c.Fleet, exact); err != nil {
+		return l, err
+	}
+	l.jobs.records, err = oncall.CountRecords(ctx, c.Store().Sync(), l.all)
 	return l, err
 }
 

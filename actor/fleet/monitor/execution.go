@@ -34,6 +34,7 @@ type one struct {
 	*fleet.Inspection
 	ID           string
 	Standing     selection.Standing
+	Times        selection.Times
 	Parents      []*store.Execution // the outermost first
 	Family       fanout.Summary
 	Chart        runview.Folded
@@ -142,6 +143,9 @@ func (r *request) execution(w http.ResponseWriter) error {
 	v.Waiting = in.Waiting[:len(in.Waiting)-v.MoreWaiting]
 	if len(in.Timers) > mostWaiting {
 		v.Timers, v.MoreTimers = in.Timers[:mostWaiting], true
+	}
+	if v.Times, err = selection.TimesOf(r.Context(), r.h.fleet, in); err != nil {
+		return err
 	}
 	if v.Family, err = fanout.Read(r.Context(), r.h.fleet, id, in); err != nil {
 		return err

@@ -32,6 +32,7 @@ func (r *request) readJob(v *one) (err error) {
 		return err
 	}
 	row := rowOf(definition, v.ID, *v.Job)
+	row.FailedAt = v.Times.FailedAt
 	for i := range v.Waiting {
 		if row.State == jobrows.Running && row.BeganAt.IsZero() {
 			row.NoteAttempt(&v.Waiting[i])

@@ -32,13 +32,15 @@ type listOfJobs struct {
 	Items       []jobItem
 	Tabs        []tab
 	Definitions []string
-	// Named is the execution whose id is the text of a search, and Handlers the address of those of handlers that it finds.
+	// Named is the execution whose id is the text of a search, and Handlers the address of the records and handlers that it finds.
 	Named    string
 	Handlers template.URL
 	// Buttons act on all its pages.
 	Buttons []choice
 	// IsNarrowed tells that it has filters which the counts of the tabs do not know.
 	IsNarrowed bool
+
+	beside url.Values // the filters of Handlers
 }
 
 // tab leads to the rows in a state, or to all.
@@ -124,6 +126,9 @@ func (r *request) listJobs(w http.ResponseWriter) error {
 		if isFromBox := r.values.Has("search"); isFromBox && l.Named != "" && !hasOthers {
 			return r.goTo(w, url.Values{"id": {l.Named}})
 		}
+		if r.values.Has("search") && l.beside != nil && len(page.Rows) == 0 && !page.Stopped {
+			return r.goTo(w, l.beside)
+		}
 	}
 	counts := census.Sum()
 	if q.Definition != "" {
@@ -162,15 +167,18 @@ func (r *request) lookBesideJobs(l *listOfJobs, text string, census joblist.Cens
 		return err
 	}
 	q, filter := store.ListQuery{IDPrefix: text, Limit: pageSize}, "prefix"
-	if labels := parseLabels(text); labels != nil {
-		q.IDPrefix, q.Labels, filter = "", labels, "label"
+	value := text
+	if asLabels := joblist.AsLabels(text); parseLabels(asLabels) != nil {
+		q.IDPrefix, q.Labels = "", parseLabels(asLabels)
+		filter, value = "label", asLabels
 	}
 	page, err := r.h.fleet.Store().Sync().List(r.Context(), q)
 	if errors.Is(err, store.ErrInvalid) { // no execution can have it
 		return nil
 	}
 	if slices.ContainsFunc(page.Items, func(it store.Summary) bool { return census[it.DefinitionID] == nil && it.ID != text }) {
-		l.Handlers = link("view", "executions", filter, text)
+		l.Handlers = link("view", "executions", filter, value)
+		l.beside = url.Values{"view": {"executions"}, filter: {value}}
 	}
 	return err
 }

@@ -76,7 +76,7 @@ func TestListOfJobs(t *testing.T) {
 		if strings.Contains(page, "o-1") || strings.Index(page, "m/2") > strings.Index(page, "m/1") {
 			t.Errorf("it has a handler's execution, or the oldest first:\n%s", page)
 		}
-		wants(t, p.get("?view=list&q=o-"), "Nothing matches", "executions of handlers")
+		wants(t, p.get("?view=list&q=o-"), "No job or run matches", "executions of handlers")
 		wants(t, p.get("?view=list&definition=mial"), "did you mean")
 		wants(t, p.get(""), "job of <b>mail</b> is parked", "<b>1</b> <span>succeeded, 1 attempt failed")
 		wants(t, p.get("?id=m/1"), "Result", "&#34;sent to ", "250ms", "Process")

@@ -49,6 +49,7 @@ type overview struct {
 	Resting       store.Count // executions that have not moved for a day
 	Cleanup       []oncall.Finding
 	StoreQueues   []oncall.StoreQueue
+	Records       oncall.Records
 	Traffic       trafficView
 	Headline      string
 	Calm          bool
@@ -134,6 +135,9 @@ func (h *Handler) look(ctx context.Context) (_ *overview, err error) {
 	if o.census, err = joblist.Count(ctx, st, ""); err != nil {
 		return nil, err
 	}
+	if o.Records, err = oncall.CountRecords(ctx, st, o.Status); err != nil {
+		return nil, err
+	}
 	if o.Resting, err = oncall.CountResting(ctx, h.fleet); err != nil {
 		return nil, err
 	}
@@ -177,6 +181,9 @@ func (h *Handler) look(ctx context.Context) (_ *overview, err error) {
 func (o *overview) sortOutJobs(census joblist.Census) {
 	for _, s := range o.Status {
 		row, counts := standingRow{Status: s}, census[s.DefinitionID]
+		if o.Records.IsAllOf(&s) {
+			continue
+		}
 		if s.Jobs == nil && counts.All().N == 0 {
 			o.Others = append(o.Others, row)
 			continue

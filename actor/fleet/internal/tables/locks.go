@@ -49,6 +49,14 @@ func (t Locks) LiveLeases(ctx context.Context) ([]Lease, error) {
 	return leases, err
 }
 
+// HasLockedExecutions reports whether any handler runs under the lock of its execution, which needs no lease of a slot.
+func (t Locks) HasLockedExecutions(ctx context.Context) (bool, error) {
+	const turns = record.SlotsPrefix + "turn"
+	rows, err := rowsIfCreated(ctx, t.Store, "quorate_locks",
+		`SELECT name FROM quorate_locks WHERE name>='`+turns+`/' AND name<'`+turns+`0' AND deadline_us>? LIMIT 1`, engine.Now(0))
+	return len(rows) > 0, err
+}
+
 // PermitFences returns the fences of the live locks that cover permits, by name.
 func (t Locks) PermitFences(ctx context.Context) (map[string]int64, error) {
 	rows, err := query.Rows(ctx, t.Store, onCall,

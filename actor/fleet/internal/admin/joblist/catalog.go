@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
+	"github.com/quorate/quorate/actor/fleet/internal/report/standing"
 	"github.com/quorate/quorate/actor/fleet/internal/tables"
 	"github.com/quorate/quorate/internal/sql/jobrows"
 	"github.com/quorate/quorate/store"
@@ -90,6 +91,13 @@ func (c catalog) has(definition string) bool {
 	return found
 }
 
+// hasRuns reports whether a definition has runs under way, which count as running without a worker too.
+func (c catalog) hasRuns(definition string) bool {
+	return slices.ContainsFunc(c.shelves, func(s tables.Shelf) bool {
+		return s.Definition == definition && s.Status == store.StatusRunning && s.Latest == tables.OfJobOrRun
+	})
+}
+
 // Counts are numbers of jobs and runs by state.
 type Counts map[jobrows.State]store.Count
 
@@ -150,6 +158,7 @@ func count(ctx context.Context, t tables.Jobs, definition string, most int) (Cen
 		retrying[name]++
 	}
 	census := make(Census)
+	served := standing.Served{Store: t.Store}
 	for name, byState := range counted {
 		counts := make(Counts)
 		for state, n := range byState {
@@ -158,6 +167,16 @@ func count(ctx context.Context, t tables.Jobs, definition string, most int) (Cen
 		if n := retrying[name]; n > 0 {
 			counts.add(jobrows.Retrying, store.Count{N: n, More: more})
 			counts.add(jobrows.Running, store.Count{N: -min(n, counts[jobrows.Running].N)})
+		}
+		if n := counts[jobrows.Running]; n.N > 0 && !c.hasRuns(name) {
+			isServed, err := served.Has(ctx, name)
+			if err != nil {
+				return nil, err
+			}
+			if !isServed {
+				counts.add(jobrows.Queued, n)
+				delete(counts, jobrows.Running)
+			}
 		}
 		census[name] = counts
 	}

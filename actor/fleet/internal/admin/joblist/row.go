@@ -2,6 +2,7 @@ package joblist
 
 import (
 	"cmp"
+	"context"
 	"encoding/json"
 	"strconv"
 	"time"
@@ -9,6 +10,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/admin/mending"
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/actor/fleet/internal/format/runlog"
+	"github.com/quorate/quorate/actor/fleet/internal/report/standing"
 	"github.com/quorate/quorate/actor/fleet/internal/rules/lifecycle"
 	"github.com/quorate/quorate/actor/fleet/internal/tables"
 	"github.com/quorate/quorate/internal/sql/inboxrow"
@@ -38,6 +40,8 @@ type Row struct {
 	At time.Time
 	// ActiveAt is the time of its last attempt, step or end, or else when it was sent.
 	ActiveAt time.Time
+	// FailedAt is when the last attempt of a parked or retrying job has ended, if that is known.
+	FailedAt time.Time
 	// Rank orders the jobs of its id: see [tables.JobRow.Rank].
 	Rank int64
 	// Parent is the execution that has spawned it, or "".
@@ -113,10 +117,19 @@ func (row *Row) describeStart(it *tables.JobRow) {
 	if !it.TriedAt.IsZero() {
 		row.ActiveAt = it.TriedAt.Add(time.Millisecond - 1)
 	}
-	if row.State == jobrows.Running {
+	switch row.State {
+	case jobrows.Running:
 		row.ActiveAt = time.Now()
+	case jobrows.Parked, jobrows.Retrying:
+		row.FailedAt = it.TriedAt
 	}
 }
+
+// When returns the time that lists show.
+func (row Row) When() time.Time { return cmp.Or(row.FailedAt, row.At) }
+
+// IsCancelling reports whether it is a run that has been cancelled, and still compensates or waits for its children.
+func (row Row) IsCancelling() bool { return row.IsRun && row.IsEnding && row.FinishedAt.IsZero() }
 
 // NoteAttempt gives a job that runs the beginning and the process of its attempt, if an event tells them.
 func (row *Row) NoteAttempt(e *store.InboxEntry) {
@@ -170,4 +183,18 @@ func inputOfRun(x *store.Execution, firstEntry string) json.RawMessage {
 		return nil
 	}
 	return entry.Value
+}
+
+// correctAttempts lets the jobs of a batch wait whose worker is gone.
+func correctAttempts(ctx context.Context, s *store.Store, batch []*tables.JobRow) error {
+	served := standing.Served{Store: s}
+	for _, it := range batch {
+		if it == nil {
+			continue
+		}
+		if err := served.Correct(ctx, it.Start); err != nil {
+			return err
+		}
+	}
+	return nil
 }

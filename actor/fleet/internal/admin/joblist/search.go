@@ -66,6 +66,18 @@ func IsExact(search string) bool {
 	return slices.ContainsFunc(parseSearch(search), func(t term) bool { return t.field != "" || t.isPhrase })
 }
 
+// AsLabels returns a search with each field written as a label, and without the quotes of phrases.
+func AsLabels(search string) string {
+	if !IsExact(search) {
+		return search
+	}
+	var texts []string
+	for _, t := range parseSearch(search) {
+		texts = append(texts, t.indexed())
+	}
+	return strings.Join(texts, " ")
+}
+
 // indexed returns what may be the prefix of an id, or a label as name=value.
 func (t term) indexed() string {
 	if t.field != "" {

@@ -84,6 +84,9 @@ func (r *reader) readBatch(ctx context.Context, s *stream) error {
 	if err != nil {
 		return err
 	}
+	if err := correctAttempts(ctx, r.table.Store, read.Rows); err != nil {
+		return err
+	}
 	turns, err := failedTurnsAmong(ctx, r.table.Store, read.Rows)
 	if err != nil {
 		return err

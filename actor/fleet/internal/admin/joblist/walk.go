@@ -51,6 +51,9 @@ func (w *walker) hasMore() bool { return len(w.unread) > 0 || !w.isAtEnd }
 // read returns some more jobs, which may be none although it has more.
 func (w *walker) read(ctx context.Context) ([]visited, error) {
 	rows, err := w.readRows(ctx)
+	if err == nil {
+		err = correctAttempts(ctx, w.table.Store, rows)
+	}
 	if err != nil {
 		return nil, fmt.Errorf("list jobs: %w", err)
 	}

@@ -13,6 +13,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/data/lookup"
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/actor/fleet/internal/process"
+	"github.com/quorate/quorate/actor/fleet/internal/report/standing"
 	"github.com/quorate/quorate/actor/fleet/internal/rules/lifecycle"
 	"github.com/quorate/quorate/internal/sql/jobrows"
 	"github.com/quorate/quorate/store"
@@ -41,12 +42,16 @@ func (r Reader) InState(ctx context.Context, q store.ListQuery, state jobrows.St
 			refs = append(refs, lookup.Ref{Definition: start.Definition, ID: start.ID, Seq: start.Seq, Parked: state == jobrows.Parked})
 		}
 	}
+	served := standing.Served{Store: r.Store.Sync()}
 	for some := range slices.Chunk(refs, batch) {
 		jobs, err := r.openJobs(ctx, some)
 		if err != nil {
 			return store.Page{}, err
 		}
 		for _, job := range jobs {
+			if err := served.Correct(ctx, job.First); err != nil {
+				return store.Page{}, err
+			}
 			isInState := lifecycle.StateOfJob(job.Stored, job.First, time.Now()) == state
 			_, lastError := lifecycle.FailuresOf(job.First)
 			it := job.summaryOfJob()

@@ -36,6 +36,11 @@ type batch struct {
 	// jobAttempt describes the call of a job's function for the current event. It is zero if there was no such call.
 	jobAttempt record.Attempt
 
+	// lastStep is the latest result of NewStep.
+	lastStep *effects.Step
+	// failedLabels are those that the failed attempt of a job has set: see labels.go.
+	failedLabels []store.Label
+
 	// duplicate is the duplicate of a unique job that the commit removes along with the job, or nil: see unique.go.
 	duplicate *store.InboxEntry
 
@@ -159,8 +164,12 @@ func (ex *Executor) prepareExecutionFor(e *store.InboxEntry) (restarted bool) {
 // parked, which ends the job as failed, and the rejection of a call, which becomes its reply.
 func (ex *Executor) handleEvent(e *store.InboxEntry, verdict lifecycle.Verdict) error {
 	earlierReplies := len(ex.batch.commit.Replies)
+	ex.batch.lastStep = nil
 	err := ex.variant.ApplyVerdict(verdict, e)
-	err = ex.failGivenUpJob(e, verdict, err)
+	ex.noteFailedLabels(e, err)
+	if err = ex.failGivenUpJob(e, verdict, err); err == nil {
+		ex.batch.commit.Labels = append(ex.batch.commit.Labels, ex.batch.failedLabels...)
+	}
 	if record.IsCall(&e.Event) {
 		err = ex.ensureReply(e, verdict, earlierReplies, err)
 	}
@@ -268,6 +277,7 @@ func (ex *Executor) NewStep(e *store.InboxEntry) *effects.Step {
 		Family:  &ex.batch.family,
 		Rules:   &ex.def.Rules,
 	}
+	ex.batch.lastStep = &memory.step
 	return &memory.step
 }
 

@@ -9,8 +9,8 @@ import (
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/actor/fleet/internal/ops/selection"
+	"github.com/quorate/quorate/actor/fleet/internal/report/standing"
 	"github.com/quorate/quorate/internal/sql/inboxrow"
-	"github.com/quorate/quorate/internal/sql/jobrows"
 	"github.com/quorate/quorate/store"
 )
 
@@ -86,13 +86,13 @@ func readAwaited(ctx context.Context, s *store.Store, parent *store.Execution, b
 
 // markStates gives the children that are queued for the store the states that other lists display.
 func markStates(ctx context.Context, s *store.Store, children []Row) error {
-	var ids []string
+	definitions := make(map[string]string)
 	for _, child := range children {
 		if child.Status == fleet.StatusQueued {
-			ids = append(ids, child.ID)
+			definitions[child.ID] = child.DefinitionID
 		}
 	}
-	states, err := jobrows.StatesAt(ctx, s, ids)
+	states, err := standing.StatesAt(ctx, s, definitions)
 	for i, child := range children {
 		if own := states[child.ID]; len(own) > 0 && child.Standing.Phase == "" {
 			children[i].Standing.Phase = string(own[0])

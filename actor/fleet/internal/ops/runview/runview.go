@@ -5,6 +5,7 @@ import (
 	"cmp"
 	"slices"
 	"strconv"
+	"strings"
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet"
@@ -93,7 +94,12 @@ func (r Row) Notes() (notes []timeline.Note) {
 		notes = append(notes, timeline.Note{Text: r.tally})
 	}
 	if r.Error != "" {
-		notes = append(notes, timeline.Note{Text: "last error: " + errortext.FirstLine(r.Error), IsError: true})
+		brief := errortext.Brief(r.Error)
+		note := timeline.Note{Text: "last error: " + brief, IsError: true}
+		if whole := strings.TrimSpace(r.Error); whole != brief {
+			note.Whole = whole
+		}
+		notes = append(notes, note)
 	}
 	if !r.Due.IsZero() {
 		what := cmp.Or(map[string]string{"sleep": "wake-up", "receive": "timeout", "answer": "timeout"}[r.Kind], "next attempt")

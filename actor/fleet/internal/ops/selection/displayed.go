@@ -4,8 +4,10 @@ import (
 	"context"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/internal/sql/jobrows"
 	"github.com/quorate/quorate/store"
 )
@@ -67,17 +69,44 @@ func (q Executions) takesJobs(s jobrows.State) bool {
 
 // keepDisplayed takes those out of a page that are queued for the store, and display a status that is not named.
 func (q Executions) keepDisplayed(ctx context.Context, f *fleet.Fleet, list []store.Summary) ([]store.Summary, error) {
-	if q.displayed == nil || !q.hasQueued() {
+	if q.displayed == nil {
 		return list, nil
+	}
+	list, err := withUnbegunQueued(ctx, f, list)
+	if err != nil {
+		return nil, err
 	}
 	states, err := jobStates(ctx, f, list)
 	return slices.DeleteFunc(list, func(it store.Summary) bool {
 		if it.Status != fleet.StatusQueued {
 			return false
 		}
+		if !q.hasQueued() { // it was found by its stored status
+			return true
+		}
 		if len(states[it.ID]) == 0 { // its first event is for a handler
 			return !q.names(fleet.StatusQueued)
 		}
 		return !q.takesJobs(states[it.ID][0])
 	}), err
+}
+
+// withUnbegunQueued returns a list in which jobs are queued that are stored before their end, as a parked one with labels or a
+// parent is. The store has those as running.
+func withUnbegunQueued(ctx context.Context, f *fleet.Fleet, list []store.Summary) ([]store.Summary, error) {
+	suspects := slices.DeleteFunc(slices.Clone(list), func(it store.Summary) bool { return it.Status != store.StatusRunning || it.ActivePath != "" })
+	starts, err := jobrows.StatesAt(ctx, f.Store().Sync(), idsOf(suspects))
+	if err != nil {
+		return nil, err
+	}
+	suspects = slices.DeleteFunc(suspects, func(it store.Summary) bool { return len(starts[it.ID]) == 0 })
+	isUnbegun := make(map[string]bool)
+	err = visitLoaded(ctx, f, suspects, func(x *store.Execution) { isUnbegun[x.ID] = record.PhaseOf(x) == record.Queued })
+	list = slices.Clone(list)
+	for i, it := range list {
+		if isUnbegun[it.ID] {
+			list[i].Status, list[i].CreatedAt = fleet.StatusQueued, time.Time{}
+		}
+	}
+	return list, err
 }

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/actor/fleet/internal/report/standing"
 	"github.com/quorate/quorate/internal/base/errortext"
 	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/internal/sql/jobrows"
@@ -74,14 +75,13 @@ func mayBeJob(it *store.Summary) bool {
 
 // jobStates returns, by id, the states of the jobs that wait at the executions of a list: see [jobrows.StatesAt].
 func jobStates(ctx context.Context, f *fleet.Fleet, list []store.Summary) (map[string][]jobrows.State, error) {
-	var ids []string
+	definitions := make(map[string]string)
 	for _, it := range list {
 		if mayBeJob(&it) {
-			ids = append(ids, it.ID)
+			definitions[it.ID] = it.DefinitionID
 		}
 	}
-	slices.Sort(ids)
-	return jobrows.StatesAt(ctx, f.Store().Sync(), slices.Compact(ids))
+	return standing.StatesAt(ctx, f.Store().Sync(), definitions)
 }
 
 // spareOtherJobs takes those out of a list at whose id the action would end or remove a job that is not in the selected

@@ -68,16 +68,22 @@ func mayBeCut(text string) bool { return len(text) > summaryError-utf8.UTFMax }
 func completeErrors(ctx context.Context, f *fleet.Fleet, list []store.Summary) error {
 	cut := slices.DeleteFunc(slices.Clone(list), func(it store.Summary) bool { return !mayBeCut(it.Error) })
 	whole := make(map[string]string)
-	for _, load := range loadAll(ctx, f, cut) {
+	err := visitLoaded(ctx, f, cut, func(x *store.Execution) { whole[x.ID] = x.Error })
+	for i, it := range list {
+		list[i].Error = cmp.Or(whole[it.ID], it.Error)
+	}
+	return err
+}
+
+// visitLoaded loads the executions of a list, and passes over those that are gone or cannot be read.
+func visitLoaded(ctx context.Context, f *fleet.Fleet, list []store.Summary, visit func(*store.Execution)) error {
+	for _, load := range loadAll(ctx, f, list) {
 		switch x, err := load.Await(ctx); {
 		case err == nil:
-			whole[x.ID] = x.Error
+			visit(x)
 		case !errors.Is(err, store.ErrNotFound) && !errors.Is(err, store.ErrInvalidData):
 			return err
 		}
-	}
-	for i, it := range list {
-		list[i].Error = cmp.Or(whole[it.ID], it.Error)
 	}
 	return nil
 }

@@ -8,6 +8,7 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
+	"github.com/quorate/quorate/actor/fleet/internal/format/runlog"
 	"github.com/quorate/quorate/actor/fleet/internal/report/words"
 	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/internal/sql/inboxrow"
@@ -108,14 +109,39 @@ func StandingOf(in *fleet.Inspection) (s Standing) {
 		s.Phase = in.Phase
 	} else if in.Job != nil && s.Status == fleet.StatusQueued {
 		s.Phase = string(in.Job.State)
+	} else if in.Execution != nil && isCancelledRun(in.Execution) {
+		s.Phase = record.Cancelling
 	}
 	return s
+}
+
+// isCancelledRun reports whether a run has taken its request to cancel, and has not ended yet.
+func isCancelledRun(x *store.Execution) bool {
+	h, _, _ := runlog.HeaderOf(x) // a broken one is reported with the journal
+	return h.Cancelled && x.Status == store.StatusRunning
+}
+
+// noteCancelledRuns marks those of a list. It loads only runs that are at work, since a cancelled one neither sleeps nor receives.
+func noteCancelledRuns(ctx context.Context, f *fleet.Fleet, list []store.Summary, all map[string]Standing) error {
+	atWork := slices.DeleteFunc(slices.Clone(list), func(it store.Summary) bool {
+		at := all[it.ID].At.State
+		return at != record.StepRunning && at != record.StepAwaiting && !at.HoldsUp()
+	})
+	return visitLoaded(ctx, f, atWork, func(x *store.Execution) {
+		if isCancelledRun(x) {
+			all[x.ID] = Standing{all[x.ID].Status, record.Cancelling, all[x.ID].At}
+		}
+	})
 }
 
 // Standings returns those of a list that q has selected, by id.
 func (q Executions) Standings(ctx context.Context, f *fleet.Fleet, list []store.Summary) (map[string]Standing, error) {
 	all := make(map[string]Standing, len(list))
 	for some := range slices.Chunk(list, 500) {
+		some, err := withUnbegunQueued(ctx, f, some)
+		if err != nil {
+			return nil, err
+		}
 		jobs, err := jobStates(ctx, f, some)
 		if err != nil {
 			return nil, err
@@ -142,6 +168,9 @@ func (q Executions) Standings(ctx context.Context, f *fleet.Fleet, list []store.
 			}
 		}
 		if err := noteFailedTurns(ctx, f, some, all); err != nil {
+			return nil, err
+		}
+		if err := noteCancelledRuns(ctx, f, some, all); err != nil {
 			return nil, err
 		}
 		for requests := (store.InboxQuery{Executions: open, Delayed: true, Until: inboxrow.DelegatedAt, Limit: 100}); ; {

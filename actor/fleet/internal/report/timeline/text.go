@@ -58,6 +58,7 @@ type Note struct {
 	Text      string
 	Execution string // an id that follows the text, if any
 	IsError   bool
+	Whole     string // the error, if Text has only a part of it
 }
 
 // Notes says what became of the event.

@@ -1,0 +1,88 @@
+package standing
+
+import (
+	"context"
+	"fmt"
+	"maps"
+	"slices"
+	"time"
+
+	"github.com/quorate/quorate/actor/fleet/internal/tables"
+	"github.com/quorate/quorate/internal/sql/facts"
+	"github.com/quorate/quorate/internal/sql/inboxrow"
+	"github.com/quorate/quorate/internal/sql/jobrows"
+	"github.com/quorate/quorate/store"
+)
+
+// The note that an attempt runs outlasts the lease of a worker that was killed. Another worker would replace it. If there
+// is none, readers have to disregard it.
+
+// Served tells which definitions have a worker. It reads the database only when it is first asked.
+type Served struct {
+	Store *store.Store
+
+	definitions map[string]bool
+	// During a shutdown or a pause, attempts go on under the locks of their executions, which name no definition.
+	hasLockedExecutions bool
+}
+
+// Has reports whether a process holds a lease under which it may run an attempt of a definition.
+func (s *Served) Has(ctx context.Context, definition string) (bool, error) {
+	if s.definitions == nil {
+		if err := s.read(ctx); err != nil {
+			return false, fmt.Errorf("look for workers: %w", err)
+		}
+	}
+	return s.definitions[definition] || s.hasLockedExecutions, nil
+}
+
+func (s *Served) read(ctx context.Context) error {
+	locks := tables.Locks{Store: s.Store}
+	leases, err := locks.LiveLeases(ctx)
+	if err != nil {
+		return err
+	}
+	// In this order, an attempt that is handed over meanwhile is not missed.
+	if s.hasLockedExecutions, err = locks.HasLockedExecutions(ctx); err != nil {
+		return err
+	}
+	s.definitions = make(map[string]bool)
+	for _, l := range leases {
+		s.definitions[l.Definition] = true
+	}
+	return nil
+}
+
+// Correct removes the note from an event whose attempt no worker can be running. e may be nil.
+func (s *Served) Correct(ctx context.Context, e *store.InboxEntry) error {
+	if e == nil || !facts.IsRunning(e.Error, time.Now()) {
+		return nil
+	}
+	isServed, err := s.Has(ctx, e.DefinitionID)
+	if err == nil && !isServed {
+		e.Error = inboxrow.WithNote(e.Error, "")
+	}
+	return err
+}
+
+// StatesAt is [jobrows.StatesAt] without attempts that no worker can be running. It takes the definition of each id.
+func StatesAt(ctx context.Context, s *store.Store, definitions map[string]string) (map[string][]jobrows.State, error) {
+	states, err := jobrows.StatesAt(ctx, s, slices.Sorted(maps.Keys(definitions)))
+	if err != nil {
+		return nil, err
+	}
+	served := Served{Store: s}
+	for id, own := range states {
+		if own[0] != jobrows.Running {
+			continue
+		}
+		isServed, err := served.Has(ctx, definitions[id])
+		if err != nil {
+			return nil, err
+		}
+		if !isServed {
+			own[0] = jobrows.Queued
+		}
+	}
+	return states, nil
+}

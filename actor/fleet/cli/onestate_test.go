@@ -63,7 +63,7 @@ func TestAJobHasOneState(t *testing.T) {
 		s.cli("list -json -prefix parked", `"Status":"QUEUED"`, `"State":"parked"`)
 		s.cli("show retrying", `^mail retrying: retrying\n`, `Input\n  "retry"`)
 		s.lacks(s.cli("show done", `Input\n  "ann"`, `Result\n  3\n`), "$value", "State")
-		s.cli("list -status parked", "use -state parked")
+		s.cli("list -status sleeping", "use -state sleeping")
 	})
 }
 

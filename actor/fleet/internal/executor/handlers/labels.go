@@ -2,6 +2,7 @@ package handlers
 
 import (
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
+	"github.com/quorate/quorate/actor/fleet/internal/rules/lifecycle"
 	"github.com/quorate/quorate/store"
 )
 
@@ -11,8 +12,9 @@ import (
 // noteFailedLabels remembers the labels of the attempt for e, if that is a job and has failed with err.
 func (ex *Executor) noteFailedLabels(e *store.InboxEntry, err error) {
 	ex.batch.failedLabels = nil
+	isJobAttempt := ex.isJobStart(e) && !lifecycle.IsExhausted(e)
 	// The step's own error may be about a label that the store would refuse.
-	if s := ex.batch.lastStep; err != nil && s != nil && s.Err == nil && ex.isJobStart(e) {
+	if s := ex.batch.lastStep; err != nil && s != nil && s.Err == nil && isJobAttempt {
 		ex.batch.failedLabels = s.Commit.Labels
 	}
 }

@@ -145,14 +145,28 @@ func (w *world) complete(x *execution) {
 			e.exhausted = true
 		case r.shape == job && (e.byRun || r.unparked || x.startsChild(*e) && !r.halt && (do == fatal || do == reject)):
 			e.exhausted = true
+			w.keepLabel(x)
 			w.succeed(x, *e)
 		default:
 			w.giveUp(x, e)
+			if w.keepLabel(x) {
+				x.status = cmp.Or(x.status, running)
+			}
 		}
 	default:
 		w.land(x, e)
 		w.succeed(x, *e)
 	}
+}
+
+// keepLabel reports whether a job that gives up stores the label of its last attempt. That replaces the label of the
+// last event that was written, which is the only one that is looked for.
+func (w *world) keepLabel(x *execution) bool {
+	isKept := w.writes && w.rulesOf(x).shape == job
+	if isKept {
+		x.label = ""
+	}
+	return isKept
 }
 
 // giveUp parks an event whose handler has failed.

@@ -5,8 +5,6 @@ import (
 	"fmt"
 	"net/http"
 	"slices"
-	"strconv"
-	"strings"
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet/internal/ops/oncall"
@@ -99,12 +97,11 @@ func byProcess(shares []oncall.Worker) (rows []*process) {
 	return rows
 }
 
-// take takes its own attempts. Their notes have dashes for the spaces in the name of a host.
+// take takes its own attempts.
 func (p *process) take(running []jobrows.Attempt) {
-	name := strings.Join(strings.Fields(p.Name), "-")
 	for _, a := range running {
 		switch {
-		case a.Host+":"+strconv.Itoa(a.PID) != name:
+		case !p.Shares[0].Runs(a):
 		case len(p.Running) < mostRunning:
 			p.Running = append(p.Running, a)
 		default:

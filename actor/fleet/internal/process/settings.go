@@ -19,18 +19,18 @@ type setting struct {
 
 // Paused returns the definitions that are paused.
 func (p *Process) Paused(ctx context.Context) ([]string, error) {
-	return pausedIn(p.Store.Load(ctx, record.SettingsID).Await(ctx))
+	return PausedIn(p.Store.Load(ctx, record.SettingsID).Await(ctx))
 }
 
 // StillPaused reports whether the paused definitions seem to be the known ones. On rqlite it costs less than
 // [Process.Paused], because its read may be stale.
 func (p *Process) StillPaused(ctx context.Context, known []string) bool {
-	paused, err := pausedIn(p.Store.Sync().Load(enginectx.Poll.Mark(ctx), record.SettingsID))
+	paused, err := PausedIn(p.Store.Sync().Load(enginectx.Poll.Mark(ctx), record.SettingsID))
 	return err == nil && slices.Equal(paused, known)
 }
 
-// pausedIn returns the paused definitions from the result of loading the settings.
-func pausedIn(x *store.Execution, err error) ([]string, error) {
+// PausedIn returns the paused definitions from the result of loading the settings.
+func PausedIn(x *store.Execution, err error) ([]string, error) {
 	var s setting
 	if err == nil {
 		err = x.Context.Decode(&s)

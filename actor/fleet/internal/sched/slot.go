@@ -90,13 +90,24 @@ func (c *Core) OpenDefinition(definition string) {
 	d.guests = &Slot{def: d, isGuest: true, mailboxes: make(map[string]*mailbox)}
 }
 
-// StopDefinition undoes OpenDefinition, and gives the definition's running handlers Config.Grace to finish. The driver
-// drains the definition's slots separately.
-func (c *Core) StopDefinition(definition string) {
+// CloseDefinition undoes OpenDefinition, and lets the definition's running handlers finish. The driver drains the
+// definition's slots separately.
+func (c *Core) CloseDefinition(definition string) {
 	d := c.definitions[definition]
+	if !d.isOpen() {
+		return
+	}
 	d.guests.state = released // This makes endTask drop the mailboxes that still have a task.
 	c.clearSlot(d.guests)
 	d.guests = nil
+	c.updateTasks(d, func(*Task) {}) // A task that waits for a worker or for CPU must be refused.
+}
+
+// StopDefinition is CloseDefinition for a process that shuts down. The running handlers get Config.Grace to finish.
+func (c *Core) StopDefinition(definition string) {
+	c.CloseDefinition(definition)
+	d := c.definitions[definition]
+	d.isStopped = true
 	c.updateTasks(d, c.setStopDeadline)
 }
 

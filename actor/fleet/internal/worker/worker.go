@@ -160,6 +160,7 @@ func Run(ctx context.Context, p *process.Process, leases *coordination.Provider,
 	for _, loop := range cfg.BackgroundLoops {
 		w.background.Go(func() { loop(ctx) })
 	}
+	context.AfterFunc(ctx, w.beginGracePeriod)
 	w.serveUnlessPaused(ctx, func(ctx context.Context, d *Definition) {
 		err := w.serve(ctx, d, slots[d])
 		if hasFailed := ctx.Err() == nil; hasFailed { // otherwise serve has returned because it was told to
@@ -169,6 +170,15 @@ func Run(ctx context.Context, p *process.Process, leases *coordination.Provider,
 	w.stopDriver()
 	w.background.Wait()
 	return context.Cause(ctx)
+}
+
+// beginGracePeriod limits the time of all running handlers, including those of paused definitions.
+func (w *worker) beginGracePeriod() {
+	w.withCore(func(c *sched.Core) {
+		for name := range w.definitions {
+			c.StopDefinition(name)
+		}
+	})
 }
 
 // shouldLogFailure reports whether err is a failure that needs a log line. It needs none if ctx has ended, or if a
@@ -191,17 +201,17 @@ func slotID(definition string, number int) int64 {
 
 // serve competes with the other processes for a definition's slots, and handles the events of the slots that it gains.
 // It returns when ctx has ended and the slots are released. A handler that has been handed over, and so runs under its
-// execution's lock instead of a slot's lease, may continue until the grace period ends.
+// execution's lock instead of a slot's lease, may continue. Only the grace period of a shutdown limits it.
 func (w *worker) serve(ctx context.Context, d *Definition, slots *coordination.Slots) error {
 	w.withCore(func(c *sched.Core) { c.OpenDefinition(d.Name) })
 	// CallDirectly finds the worker through servedBy.
 	d.servedBy.Store(w)
 	defer d.servedBy.Store(nil)
-	// Stopping the definition starts the grace period of its handlers. That must happen as soon as ctx ends, because
-	// Run below may wait for those handlers. The deferred call covers the case that Run fails earlier.
-	stopDefinition := sync.OnceFunc(func() { w.withCore(func(c *sched.Core) { c.StopDefinition(d.Name) }) })
-	defer stopDefinition()
-	unwatchCtx := context.AfterFunc(ctx, stopDefinition)
+	// No guest may start once ctx has ended, although Run below may still wait for handlers. The deferred call covers
+	// the case that Run fails earlier.
+	closeDefinition := sync.OnceFunc(func() { w.withCore(func(c *sched.Core) { c.CloseDefinition(d.Name) }) })
+	defer closeDefinition()
+	unwatchCtx := context.AfterFunc(ctx, closeDefinition)
 	defer unwatchCtx()
 	onLeaseGained := func(ctx context.Context, held *coordination.Slot, done func()) { w.ownSlots(ctx, d, held, done) }
 	return hidden.Of(slots).Run(ctx, onLeaseGained)

@@ -9,8 +9,12 @@ import (
 	"strings"
 	"time"
 
+	"github.com/quorate/quorate/actor/fleet/internal/format/record"
+	"github.com/quorate/quorate/actor/fleet/internal/process"
 	"github.com/quorate/quorate/actor/fleet/internal/report/words"
 	"github.com/quorate/quorate/actor/fleet/internal/tables"
+	"github.com/quorate/quorate/internal/base/hidden"
+	"github.com/quorate/quorate/internal/sql/jobrows"
 	"github.com/quorate/quorate/internal/sql/lease"
 	"github.com/quorate/quorate/store"
 )
@@ -30,6 +34,8 @@ type Worker struct {
 	DefinitionID   string
 	Slots          int
 	LeaseEnds      time.Time
+	// Finishing counts the attempts that still run although the definition is paused. There are no slots and no lease then.
+	Finishing int `json:",omitempty"`
 }
 
 // Process returns what people call the process.
@@ -39,8 +45,11 @@ func (w Worker) Process() string {
 
 // Cells implements [Row].
 func (w Worker) Cells() []string {
-	return []string{w.Process(), w.DefinitionID,
-		fmt.Sprintf("%d of %d", w.Slots, store.Slots), "ends in " + words.Short(time.Until(w.LeaseEnds))}
+	lease := "ends in " + words.Short(time.Until(w.LeaseEnds))
+	if w.Finishing > 0 {
+		lease = "none: paused, and finishing " + words.Number(store.Count{N: w.Finishing}, "attempt")
+	}
+	return []string{w.Process(), w.DefinitionID, fmt.Sprintf("%d of %d", w.Slots, store.Slots), lease}
 }
 
 func workers(ctx context.Context, s *store.Store, q Query) ([]Worker, error) {
@@ -64,7 +73,38 @@ func workers(ctx context.Context, s *store.Store, q Query) ([]Worker, error) {
 		}
 		found[key] = w
 	}
-	return slices.SortedFunc(maps.Values(found), func(a, b Worker) int {
+	all, err := withFinishing(ctx, s, q, slices.Collect(maps.Values(found)))
+	slices.SortFunc(all, func(a, b Worker) int {
 		return cmp.Or(cmp.Compare(a.Name, b.Name), cmp.Compare(a.Identity, b.Identity), cmp.Compare(a.DefinitionID, b.DefinitionID))
-	}), nil
+	})
+	return all, err
+}
+
+// withFinishing adds the processes that still run attempts of paused definitions, whose leases they have given up.
+func withFinishing(ctx context.Context, s *store.Store, q Query, all []Worker) ([]Worker, error) {
+	paused, err := process.PausedIn(s.Load(ctx, record.SettingsID))
+	paused = slices.DeleteFunc(paused, func(name string) bool { return q.Definition != "" && name != q.Definition })
+	if len(paused) == 0 || !hidden.Of(s).Searches().Jobs {
+		return all, err
+	}
+	attempts, _, err := jobrows.Attempts(ctx, s, paused)
+	for _, a := range attempts {
+		w := Worker{Name: fmt.Sprint(a.Host, ":", a.PID), DefinitionID: a.Definition}
+		if i := slices.IndexFunc(all, func(other Worker) bool { return other.Runs(a) }); i >= 0 {
+			w.Name, w.Identity = all[i].Name, all[i].Identity
+		}
+		switch i := slices.IndexFunc(all, func(other Worker) bool { return other.Runs(a) && other.DefinitionID == a.Definition }); {
+		case i < 0:
+			w.Finishing = 1
+			all = append(all, w)
+		case all[i].Finishing > 0: // Otherwise the process has not yet noticed the pause.
+			all[i].Finishing++
+		}
+	}
+	return all, err
+}
+
+// Runs reports whether an attempt is one of the process. Its note has dashes for the spaces in the name of a host.
+func (w Worker) Runs(a jobrows.Attempt) bool {
+	return strings.Join(strings.Fields(w.Name), "-") == fmt.Sprint(a.Host, ":", a.PID)
 }

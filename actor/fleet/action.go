@@ -191,6 +191,9 @@ func (a Action) Narrow(q store.ListQuery) store.ListQuery {
 // A parked job counts as a queued execution, so set the summary's Status to [StatusQueued] to act on it. Once the job
 // is cancelled, it no longer counts as queued, and its parked start is removed.
 //
+// [ActionCancel] and [ActionSuspend] need a worker, so they fail with [store.ErrConflict] for a typed record that no
+// worker handles.
+//
 // No change begins after ctx has ended. A change that has begun gets one more second to finish. If it does not, the
 // error matches [store.ErrOutcomeUnknown], and the change may still be stored. A change that an outage stops halfway has
 // that error too. This applies to the other operator methods, such as [Fleet.Terminate], [Fleet.Replay] and [Fleet.Pause].
@@ -222,6 +225,9 @@ func (f *Fleet) do(ctx context.Context, a Action, it store.Summary, q *queued.Ex
 	}
 	switch a {
 	case ActionCancel:
+		if err := f.control.CheckCancellation(ctx, it.ID); err != nil {
+			return err
+		}
 		return overtime.Submit(ctx, func() *actor.DoneFuture { return f.Cancel(ctx, it.DefinitionID, it.ID) })
 	case ActionTerminate:
 		return f.Terminate(ctx, it.ID)

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/quorate/quorate/actor/fleet/internal/admin/control"
 	"github.com/quorate/quorate/actor/fleet/internal/admin/mending"
 	"github.com/quorate/quorate/actor/fleet/internal/format/runlog"
 	"github.com/quorate/quorate/store"
@@ -20,6 +21,9 @@ func (f *Fleet) mender() mending.Mender {
 		return &mending.Run{Entries: r.entries, RetryFrom: from, NoRetry: refusal}, nil
 	}}
 }
+
+// Operator returns what carries out the fleet's actions.
+func (b bridge) Operator() control.Operator { return b.f.control }
 
 // Plans tells what an action would do to each of a list. It returns nil if the action goes by the status alone.
 func (b bridge) Plans(ctx context.Context, a Action, list []store.Summary) ([]mending.Plan, error) {

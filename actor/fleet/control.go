@@ -60,6 +60,8 @@ func (f *Fleet) Terminate(ctx context.Context, id string) error {
 // You can suspend an execution before it has handled its first event. Suspend then stores an empty execution as a
 // placeholder. If the waiting events are gone by the time you call Resume, the placeholder is deleted. If the id
 // was used before, the placeholder is kept instead, as cancelled with the outcome "discarded".
+//
+// Suspend fails with [store.ErrConflict] for a typed record that no worker handles, because its timers would continue.
 func (f *Fleet) Suspend(ctx context.Context, id string) error {
 	return overtime.Change(ctx, func(ctx context.Context) error { return f.control.Suspend(ctx, id) })
 }
@@ -96,11 +98,14 @@ func (f *Fleet) Parked(ctx context.Context, after int64, limit int) ([]store.Inb
 // An execution that the event has halted (see [WithHalt]) continues by itself once the event succeeds, so you need not call
 // [Fleet.Resume].
 //
+// If an event's execution has finished, so that no handler would get it, the event stays parked. Replay retries the other
+// events, and then returns an error that matches [store.ErrConflict] and gives the reason.
+//
 // Replay drops some events with a warning instead of retrying them: cancelled events, and the timers and
 // cancellation requests of a run that has ended. It works in batches of 500, and returns the same errors as
 // [store.Store.Replay].
 func (f *Fleet) Replay(ctx context.Context, seqs ...int64) error {
-	return f.control.Replay(ctx, seqs...)
+	return f.control.ReplayOrRefuse(ctx, seqs...)
 }
 
 // Discard permanently removes the parked or waiting events with the given sequence numbers, 500 per
@@ -113,13 +118,15 @@ func (f *Fleet) Replay(ctx context.Context, seqs ...int64) error {
 // Discarding a child's [Start] event ends the child as cancelled, with the outcome "discarded". If you discard the
 // event that notifies a parent that its child has ended, the child is marked as finished without a result, and the
 // [OnChild] handler does not run.
+//
+// The event for which a workflow run is executing a step stays, unless that step hangs. Discard removes the other events,
+// and then returns an error that matches [store.ErrConflict]. To stop such a run, use [Fleet.Cancel].
 func (f *Fleet) Discard(ctx context.Context, seqs ...int64) error {
-	return f.control.Discard(ctx, seqs...)
+	return f.control.DiscardOrRefuse(ctx, seqs...)
 }
 
-// Pause stops all processes from working on a definition, within a few seconds. Running jobs and handlers get
-// the grace period of [WithGrace] to finish, and other events wait. The pause survives restarts and lasts
-// until [Fleet.Unpause].
+// Pause stops all processes from starting work of a definition, within about five seconds. Running jobs, handlers
+// and steps finish, and other events wait. The pause survives restarts and lasts until [Fleet.Unpause].
 //
 // To pause a publisher, pass "publisher:" followed by its target as the definition. Pause blocks until the
 // change is stored, and returns the same errors as [actor.Store.Update].

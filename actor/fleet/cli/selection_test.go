@@ -12,6 +12,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/client"
 	"github.com/quorate/quorate/client/rqlited"
 	"github.com/quorate/quorate/client/rqlitetest"
@@ -213,8 +214,11 @@ func TestListsSayWhatTheyLeaveOut(t *testing.T) {
 
 func TestEveryIDIsCheckedFirst(t *testing.T) {
 	o := sqliteOperator(t)
-	o.save("t", "a", store.StatusRunning, "")
-	o.save("t", "b", store.StatusRunning, "")
+	for _, id := range []string{"a", "b"} {
+		if _, err := o.store.Save(t.Context(), record.New("t", id)); err != nil {
+			t.Fatal(err)
+		}
+	}
 	o.fail("t", "c", "boom")
 	o.expect(exitMissing, "nothing was changed:\nexecution \"nope\": not found\nexecution \"c\" is failed", "suspend", "a", "nope", "b", "c")
 	o.objects(0, "", "list", "-status", "suspended")

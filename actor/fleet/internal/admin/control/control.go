@@ -132,6 +132,11 @@ func (o Operator) change(ctx context.Context, id string, in lifecycle.Input) err
 	replacesRecord, holdsNothing := false, false
 	err := o.Update(ctx, id, func(c *store.Commit) error {
 		x := c.Execution
+		if in == lifecycle.Suspend {
+			if why, err := o.RefuseRecord(ctx, x, "suspended"); why != nil || err != nil {
+				return errors.Join(why, err)
+			}
+		}
 		target := o.targetOf(x)
 		decision, err := o.decideAction(ctx, in, target)
 		if err != nil {
@@ -235,7 +240,8 @@ func (o Operator) retryConflicts(ctx context.Context, do func() error) error {
 	pause, began := retry.Pauses(), time.Now()
 	for {
 		err := do()
-		if !errors.Is(err, store.ErrConflict) || errors.Is(err, store.ErrGone) || time.Since(began) > o.Store.Sync().TimeLimit() {
+		_, isRefused := errors.AsType[refusal](err)
+		if !errors.Is(err, store.ErrConflict) || isRefused || errors.Is(err, store.ErrGone) || time.Since(began) > o.Store.Sync().TimeLimit() {
 			return err
 		}
 		if !retry.Sleep(ctx, pause.NextBackOff()) {

@@ -19,14 +19,17 @@ import (
 )
 
 // Replay lets parked events be handled again.
-func (o Operator) Replay(ctx context.Context, seqs ...int64) error {
+func (o Operator) Replay(ctx context.Context, seqs ...int64) error { return o.replay(ctx, seqs, nil) }
+
+// replay is Replay. If refused is not nil, it leaves the events that no handler would get, and notes them there.
+func (o Operator) replay(ctx context.Context, seqs []int64, refused Refusals) error {
 	return o.changeInParts(ctx, seqs, func(ctx context.Context, waiting, parked []store.InboxEntry) error {
 		if err := o.tellOwners(ctx, waiting, func([]int64) record.Wake { return record.Wake{} }); err != nil {
 			return err
 		}
 		var kept []int64
 		err := o.retryConflicts(ctx, func() (err error) {
-			kept, err = o.dropObsolete(ctx, parked) // one that was parked since has had its attempt, and is not replayed unseen
+			kept, err = o.dropObsolete(ctx, parked, refused) // one that was parked since has had its attempt, and is not replayed unseen
 			return err
 		})
 		if err != nil {
@@ -39,23 +42,34 @@ func (o Operator) Replay(ctx context.Context, seqs ...int64) error {
 	})
 }
 
-// dropObsolete removes the parked events of runs that are over, while their numbers and names still tell. It returns the others.
-func (o Operator) dropObsolete(ctx context.Context, parked []store.InboxEntry) (kept []int64, _ error) {
-	var gone []*store.InboxEntry
+// sortOut returns the numbers of the parked events that can be replayed, and the events of runs that are over. Those are bound
+// to their executions. refused is as for replay.
+func (o Operator) sortOut(ctx context.Context, parked []store.InboxEntry, refused Refusals) (kept []int64, obsolete []*store.InboxEntry, _ error) {
 	for i, load := range o.loadAll(ctx, parked) {
 		e := &parked[i]
 		over, err := o.overRunOf(ctx, load, e)
-		switch {
+		stored, _ := load.Await(ctx) // overRunOf has judged the error
+		switch tooLate := o.whyTooLate(stored, e); {
 		case err != nil:
-			return nil, err
+			return nil, nil, err
 		case over != nil:
-			gone = append(gone, hidden.Of(o.Store.Sync()).DecidedOn(e, over))
-		default:
+			obsolete = append(obsolete, hidden.Of(o.Store.Sync()).DecidedOn(e, over))
+		case tooLate == nil || refused == nil:
 			kept = append(kept, e.Seq)
+		case e.Event.Kind == record.CancelKind || record.IsOwn(e): // It has no data that an operator could want.
+			obsolete = append(obsolete, hidden.Of(o.Store.Sync()).DecidedOn(e, stored))
+		default:
+			refused[e.Seq] = tooLate
 		}
 	}
-	if len(gone) == 0 {
-		return kept, nil
+	return kept, obsolete, nil
+}
+
+// dropObsolete removes the parked events of runs that are over, while their numbers and names still tell. It returns those to replay.
+func (o Operator) dropObsolete(ctx context.Context, parked []store.InboxEntry, refused Refusals) ([]int64, error) {
+	kept, gone, err := o.sortOut(ctx, parked, refused)
+	if err != nil || len(gone) == 0 {
+		return kept, err
 	}
 	if err := o.dropAsDiscarded(ctx, gone); err != nil {
 		return nil, err
@@ -101,13 +115,15 @@ func (o Operator) dropAsDiscarded(ctx context.Context, events []*store.InboxEntr
 
 // Discard removes events.
 func (o Operator) Discard(ctx context.Context, seqs ...int64) error {
-	return o.changeInParts(ctx, seqs, func(ctx context.Context, waiting, parked []store.InboxEntry) error {
-		hasOwner, err := o.withOwners(ctx, waiting)
-		if err != nil {
-			return err
-		}
-		return o.discard(ctx, waiting, parked, func(*store.InboxEntry, *store.Execution) bool { return true }, hasOwner)
-	})
+	return o.changeInParts(ctx, seqs, o.discardAll)
+}
+
+func (o Operator) discardAll(ctx context.Context, waiting, parked []store.InboxEntry) error {
+	hasOwner, err := o.withOwners(ctx, waiting)
+	if err != nil {
+		return err
+	}
+	return o.discard(ctx, waiting, parked, func(*store.InboxEntry, *store.Execution) bool { return true }, hasOwner)
 }
 
 // withOwners returns the numbers of those waiting events that a worker may hold in memory.
@@ -399,10 +415,12 @@ func (o Operator) changeInParts(ctx context.Context, seqs []int64, do func(ctx c
 	})
 }
 
+const eventsPerPart = 500
+
 // inParts reads events and hands them to do, some at a time, so that none of its transactions is long.
 func (o Operator) inParts(ctx context.Context, seqs []int64, do func(waiting, parked []store.InboxEntry) error) error {
 	n := 0
-	for part := range slices.Chunk(seqs, 500) {
+	for part := range slices.Chunk(seqs, eventsPerPart) {
 		waiting, err := o.Entries(ctx, part, false)
 		var parked []store.InboxEntry
 		if err == nil {

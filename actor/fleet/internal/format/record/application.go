@@ -17,3 +17,12 @@ func MayBeJobOrRun(x *store.Execution) bool {
 func MayBeOfHandlers(x *store.Execution) bool {
 	return !x.CreatedAt.IsZero() || !x.FinishedAt.IsZero() || IsReusable(x)
 }
+
+// IsTypedRecord reports whether a stored execution has only what a typed call stores. Handlers may still share it.
+func IsTypedRecord(x *store.Execution) bool {
+	isOfFleet := !x.CreatedAt.IsZero() || IsReusable(x) || IsRun(x)
+	// Another service's engine may act on the status of its executions.
+	hasFamily := x.ParentID != "" || x.Children.Len() > 0
+	isOfOtherEngine := hasFamily || x.DefinitionFQN != "" || x.RootPath != "" || x.ActivePath != ""
+	return !isOfFleet && !isOfOtherEngine
+}

@@ -58,8 +58,7 @@ func (q Executions) Acting(f *fleet.Fleet, a fleet.Action) Change[store.Summary]
 		if q.sparesFailedJobs(a) { // also one that was parked when it was listed, and has failed since
 			return hidden.Of(f).MendSparingFailedJobs(ctx, part)
 		}
-		selectsFailed := q.Status == nil || slices.Contains(q.Status, store.StatusFailed)
-		if a == fleet.ActionDelete && !selectsFailed {
+		if a == fleet.ActionDelete && !q.selectsFailed() {
 			return hidden.Of(f).DeleteSparingFailedJobs(ctx, part)
 		}
 		n, err = f.DoAll(ctx, a, part)

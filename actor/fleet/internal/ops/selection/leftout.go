@@ -20,6 +20,11 @@ func (q Executions) sparesFailedJobs(a fleet.Action) bool {
 	return a == fleet.ActionMend && !namesFailed
 }
 
+// selectsFailed reports whether the filter includes failed work. If not, a deletion leaves the earlier jobs that have failed.
+func (q Executions) selectsFailed() bool {
+	return q.Status == nil || slices.Contains(q.Status, store.StatusFailed)
+}
+
 // OnlyRuns narrows a filter by the state of a step to the runs that have such a step. Other filters stay as they are, also
 // those by a state that no step can have, such as scheduled or done.
 func (q Executions) OnlyRuns() Executions {
@@ -59,6 +64,12 @@ func (t *Targets) Remarks(failedFilter string) (remarks []string) {
 	if t.FailedJobs > 0 {
 		remarks = append(remarks, "Left out, since a job that has ended as failed would run again from its beginning: "+words.Number(store.Count{N: t.FailedJobs}, "job")+
 			". To mend those, name their ids or select "+failedFilter+".")
+	}
+	if t.Records > 0 {
+		remarks = append(remarks, "Left out, since this action needs a worker, and none handles them: "+words.Number(store.Count{N: t.Records}, "record")+".")
+	}
+	if t.OtherJobs > 0 {
+		remarks = append(remarks, "This also deletes "+words.Number(store.Count{N: t.OtherJobs}, "other job")+" with the same ids.")
 	}
 	if t.Obsolete > 0 {
 		remarks = append(remarks, obsoleteRemark(t.Obsolete))

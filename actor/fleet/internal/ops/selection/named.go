@@ -17,6 +17,8 @@ type Named struct {
 	store.Summary
 	// Unreadable is why its JSON cannot be decoded, or nil.
 	Unreadable error
+
+	stored *store.Execution // or nil
 }
 
 // ByID finds an execution, also one whose JSON is broken. One whose first event is still waiting is
@@ -40,6 +42,9 @@ func ByID(ctx context.Context, f *fleet.Fleet, id string) (Named, error) {
 	}
 	if err != nil {
 		return n, err
+	}
+	if n.Unreadable == nil && x.Status != fleet.StatusQueued {
+		n.stored = x
 	}
 	n.DefinitionID, n.Version, n.Status, n.CreatedAt = x.DefinitionID, x.Version, x.Status, x.CreatedAt
 	return n, nil

@@ -79,9 +79,13 @@ func RisksOfReplay(ctx context.Context, f *fleet.Fleet, seqs []int64) (jobaction
 	return outcome.Risks, err
 }
 
-// WithoutObsolete is for events that filters have selected for a replay. It leaves out the same parked jobs as a retry of jobs
-// does, and returns a remark if there are any.
-func WithoutObsolete(ctx context.Context, f *fleet.Fleet, seqs []int64) (kept []int64, remarks []string, _ error) {
+// ToReplay is for events that filters have selected for a replay. It leaves out those that cannot be retried. Unless the filters
+// name an id, it also leaves out the same parked jobs as a retry of jobs does. The remarks say what it has left out.
+func ToReplay(ctx context.Context, f *fleet.Fleet, seqs []int64, namesID bool) (kept []int64, remarks []string, _ error) {
+	seqs, remarks, err := replayable(ctx, f, seqs)
+	if err != nil || namesID {
+		return seqs, remarks, err
+	}
 	obsolete, err := obsoleteAmong(ctx, f, seqs)
 	if err != nil {
 		return nil, nil, err
@@ -141,4 +145,9 @@ func idsOf(found []store.Summary) (ids []string) {
 		ids = append(ids, it.ID)
 	}
 	return ids
+}
+
+// WithoutObsolete is [ToReplay] for filters that name no id.
+func WithoutObsolete(ctx context.Context, f *fleet.Fleet, seqs []int64) (kept []int64, remarks []string, _ error) {
+	return ToReplay(ctx, f, seqs, false)
 }

@@ -26,6 +26,10 @@ type Targets struct {
 	FailedJobs int
 	// Obsolete counts the jobs that a mend leaves out, because their runs have given them up, or a newer job has succeeded.
 	Obsolete int
+	// Records counts the typed records that were left out, since the action needs a worker.
+	Records int
+	// OtherJobs counts those that a deletion removes beyond one for each execution.
+	OtherJobs int
 	// NoRuns counts those that [Executions.OnlyRuns] has left out.
 	NoRuns store.Count
 	// Troubles counts them by how they stand and why, for the actions that go by that.
@@ -56,7 +60,12 @@ func (q Executions) targetsBeside(ctx context.Context, f *fleet.Fleet, a fleet.A
 			return err
 		}
 		t.Spared += len(list) - len(kept)
-		return q.addTargets(ctx, f, a, t, kept, limit)
+		served, err := withoutRecords(ctx, f, a, kept)
+		if err != nil {
+			return err
+		}
+		t.Records += len(kept) - len(served)
+		return q.addTargets(ctx, f, a, t, served, limit)
 	}
 	listed := q.For(a)
 	if a == fleet.ActionMend {
@@ -89,6 +98,11 @@ func (q Executions) targetsBeside(ctx context.Context, f *fleet.Fleet, a fleet.A
 		sortAncestorsFirst(t.Found)
 	}
 	var err error
+	if a == fleet.ActionDelete {
+		if t.OtherJobs, err = CountOtherJobs(ctx, f, t.Found, !q.selectsFailed()); err != nil {
+			return nil, err
+		}
+	}
 	t.NoRuns, err = q.countNoRuns(ctx, f, a, t.Found)
 	return t, err
 }
@@ -232,7 +246,9 @@ func (n Named) Refusal(ctx context.Context, f *fleet.Fleet, a fleet.Action) (ref
 	case plans != nil:
 		return plans[0].Err, nil
 	case n.Allows(a):
-		return nil, nil
+		return refusalOfRecord(ctx, f, a, n.stored)
+	case a == fleet.ActionDelete && n.stored != nil && record.IsTypedRecord(n.stored):
+		return fmt.Errorf(`%q is a record that has not finished, so delete leaves it; "quorate erase" removes it`, n.ID), nil
 	}
 	return cmp.Or(n.Unreadable, fmt.Errorf("execution %q is %s: nothing to %s", n.ID, strings.ToLower(string(n.Status)), a)), nil
 }
@@ -242,6 +258,9 @@ func Offered(ctx context.Context, f *fleet.Fleet, id string, in *fleet.Inspectio
 	n := Named{Summary: store.Summary{ID: id, DefinitionID: in.Definition.DefinitionID, Status: cmp.Or(statusOf(in), store.StatusPending)}}
 	if in.Execution != nil {
 		n.Version = in.Execution.Version
+	}
+	if n.Status != fleet.StatusQueued {
+		n.stored = in.Execution
 	}
 	held := n.Status == store.StatusSuspended
 	retries := slices.ContainsFunc(in.Waiting, func(e store.InboxEntry) bool { return !e.RetryAt.IsZero() })

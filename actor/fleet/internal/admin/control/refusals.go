@@ -1,0 +1,169 @@
+package control
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+	"time"
+
+	"github.com/quorate/quorate/actor/fleet/internal/format/record"
+	"github.com/quorate/quorate/actor/fleet/internal/report/overtime"
+	"github.com/quorate/quorate/actor/fleet/internal/rules/lifecycle"
+	"github.com/quorate/quorate/internal/sql/facts"
+	"github.com/quorate/quorate/store"
+	"github.com/quorate/quorate/store/engine"
+)
+
+// This file has the actions that are refused, because they would not do what the operator means.
+
+// refusal is the reason why something was left as it is.
+type refusal string
+
+func (r refusal) Error() string { return string(r) }
+func (refusal) Unwrap() []error { return []error{store.ErrConflict, engine.ErrNotApplied} }
+
+// Refusals has the reasons why some events are left as they are, by their numbers.
+type Refusals map[int64]error
+
+// First returns the reason of the oldest event, or nil.
+func (r Refusals) First() error {
+	if len(r) == 0 {
+		return nil
+	}
+	return r[slices.Min(slices.Collect(maps.Keys(r)))]
+}
+
+// has reports whether an event was refused.
+func (r Refusals) has(e store.InboxEntry) bool { return r[e.Seq] != nil }
+
+// errAmong returns the error of a call that has changed all of seqs but the refused events.
+func (r Refusals) errAmong(seqs []int64) error {
+	hasChanged := slices.ContainsFunc(seqs, func(seq int64) bool { return r[seq] == nil })
+	if len(r) == 0 || !hasChanged {
+		return r.First()
+	}
+	return fmt.Errorf("%d of %d events were left out: %w", len(r), len(seqs), overtime.Partial(r.First()))
+}
+
+// ReplayOrRefuse is [Operator.Replay] for events that an operator has chosen. It leaves those that no handler would get.
+func (o Operator) ReplayOrRefuse(ctx context.Context, seqs ...int64) error {
+	refused := Refusals{}
+	if err := o.replay(ctx, seqs, refused); err != nil {
+		return err
+	}
+	return refused.errAmong(seqs)
+}
+
+// RefusalsOfReplay returns those of some parked events that a replay would refuse, or drop as obsolete. It only reads.
+func (o Operator) RefusalsOfReplay(ctx context.Context, seqs []int64) (Refusals, error) {
+	refused := Refusals{}
+	for part := range slices.Chunk(seqs, eventsPerPart) {
+		parked, err := o.Entries(ctx, part, true)
+		if err != nil {
+			return nil, err
+		}
+		_, obsolete, err := o.sortOut(ctx, parked, refused)
+		if err != nil {
+			return nil, err
+		}
+		for _, e := range obsolete {
+			refused[e.Seq] = refusal(fmt.Sprintf("event %d cannot be retried: it was cancelled, or its run at %q has ended; discard it", e.Seq, e.ExecutionID))
+		}
+	}
+	return refused, nil
+}
+
+// whyTooLate returns why a parked event would reach no handler of x, or nil.
+func (o Operator) whyTooLate(x *store.Execution, e *store.InboxEntry) error {
+	hasFinished := x != nil && x.DefinitionID == e.DefinitionID && x.Status.Finished()
+	if !hasFinished {
+		return nil
+	}
+	rules := o.Rules(x.DefinitionID)
+	mayBeReused := record.IsReusable(x) || record.IsReuseUnknown(x)
+	if rules != nil {
+		mayBeReused = rules.Reuse
+	}
+	isAwaitedStart := record.StartsChild(e) || e.Event.Kind == record.StartKind && record.IsCall(&e.Event)
+	switch {
+	case mayBeReused && (lifecycle.MayRestart(x, e) || e.Event.Kind == record.CancelKind): // It is for the next run.
+		return nil
+	case isAwaitedStart, e.Event.Kind == record.RetryKind, record.WithdrawnCall(&e.Event) != "": // These get an answer, or reopen the run.
+		return nil
+	}
+	advice := "discard it"
+	if x.Status == store.StatusFailed && record.IsRun(x) {
+		advice = "retry the run, or discard the event"
+	}
+	return refusal(fmt.Sprintf("event %d cannot be retried: %q has finished, so no handler would get it; %s", e.Seq, x.ID, advice))
+}
+
+// DiscardOrRefuse is [Operator.Discard] for events that an operator has chosen. It leaves those that carry a running step.
+// Without its event, a run could not store the result of that step.
+func (o Operator) DiscardOrRefuse(ctx context.Context, seqs ...int64) error {
+	refused := Refusals{}
+	err := o.changeInParts(ctx, seqs, func(ctx context.Context, waiting, parked []store.InboxEntry) error {
+		if err := o.refuseRunningSteps(ctx, waiting, refused); err != nil {
+			return err
+		}
+		return o.discardAll(ctx, slices.DeleteFunc(waiting, refused.has), parked)
+	})
+	if err != nil {
+		return err
+	}
+	return refused.errAmong(seqs)
+}
+
+func (o Operator) refuseRunningSteps(ctx context.Context, waiting []store.InboxEntry, refused Refusals) error {
+	running := slices.DeleteFunc(slices.Clone(waiting), func(e store.InboxEntry) bool { return !IsAtWork(&e) })
+	for i, load := range o.loadAll(ctx, running) {
+		e := &running[i]
+		switch x, err := load.Await(ctx); {
+		case errors.Is(err, store.ErrNotFound), errors.Is(err, store.ErrInvalidData):
+		case err != nil:
+			return err
+		case x.DefinitionID == e.DefinitionID && isLiveRun(x):
+			refused[e.Seq] = refusal(fmt.Sprintf("event %d cannot be discarded: the run %q is executing a step for it; cancel the run instead", e.Seq, x.ID))
+		}
+	}
+	return nil
+}
+
+// IsAtWork reports whether a handler or step runs for an event, and does not hang.
+func IsAtWork(e *store.InboxEntry) bool {
+	return !e.Parked && facts.IsRunning(e.Error, time.Now()) && !facts.IsHung(e.Error)
+}
+
+// RefuseRecord returns a refusal if x is a typed record that no worker handles. Only a worker cancels an execution, or holds
+// back its timers. done is what the action does, such as "cancelled".
+func (o Operator) RefuseRecord(ctx context.Context, x *store.Execution, done string) (why, _ error) {
+	if !record.IsTypedRecord(x) || x.Status.Finished() {
+		return nil, nil
+	}
+	d, err := o.DefinitionOf(ctx, x.DefinitionID)
+	if err != nil {
+		return nil, err
+	}
+	rules := o.Rules(x.DefinitionID)
+	isServed := rules != nil || d.HasWorkers || d.IsPaused
+	sharesRecords := !d.IsJob && (rules == nil || !rules.Workflow)
+	if isServed && sharesRecords {
+		return nil, nil
+	}
+	return refusal(fmt.Sprintf("%q cannot be %s: it is a record that no worker handles, and that action needs a worker", x.ID, done)), nil
+}
+
+// CheckCancellation is [Operator.RefuseRecord] for a request to cancel what is stored under an id.
+func (o Operator) CheckCancellation(ctx context.Context, id string) error {
+	x, err := o.Store.Load(ctx, id).Await(ctx)
+	switch {
+	case errors.Is(err, store.ErrNotFound), errors.Is(err, store.ErrInvalidData):
+		return nil
+	case err != nil:
+		return err
+	}
+	why, err := o.RefuseRecord(ctx, x, "cancelled")
+	return errors.Join(why, err)
+}

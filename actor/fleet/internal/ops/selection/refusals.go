@@ -1,0 +1,101 @@
+package selection
+
+import (
+	"context"
+	"errors"
+	"slices"
+
+	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/actor/fleet/internal/admin/joblist"
+	"github.com/quorate/quorate/actor/fleet/internal/format/record"
+	"github.com/quorate/quorate/actor/fleet/internal/report/words"
+	"github.com/quorate/quorate/actor/fleet/internal/tables"
+	"github.com/quorate/quorate/internal/base/hidden"
+	"github.com/quorate/quorate/internal/sql/jobrows"
+	"github.com/quorate/quorate/store"
+)
+
+// This file finds out, before an operator is asked, what an action would refuse, and what else it would reach.
+
+// needsWorker has the actions that have no effect on a typed record, with the word for what they do.
+var needsWorker = map[fleet.Action]string{fleet.ActionCancel: "cancelled", fleet.ActionSuspend: "suspended"}
+
+// refusalOfRecord returns why an action would have no effect on x, or nil. x may be nil.
+func refusalOfRecord(ctx context.Context, f *fleet.Fleet, a fleet.Action, x *store.Execution) (refusal, err error) {
+	if x == nil || needsWorker[a] == "" {
+		return nil, nil
+	}
+	return hidden.Of(f).Operator().RefuseRecord(ctx, x, needsWorker[a])
+}
+
+// withoutRecords leaves out the typed records that an action would refuse.
+func withoutRecords(ctx context.Context, f *fleet.Fleet, a fleet.Action, list []store.Summary) (kept []store.Summary, _ error) {
+	if needsWorker[a] == "" {
+		return list, nil
+	}
+	refuses := make(map[string]bool) // whether the records of a definition are refused
+	for i, load := range loadAll(ctx, f, list) {
+		x, err := load.Await(ctx)
+		isUnread := errors.Is(err, store.ErrNotFound) || errors.Is(err, store.ErrInvalidData) || errors.Is(err, store.ErrInvalid)
+		if err != nil && !isUnread {
+			return nil, err
+		}
+		isRecord := err == nil && record.IsTypedRecord(x) && !x.Status.Finished() && x.DefinitionID == list[i].DefinitionID
+		if _, isKnown := refuses[list[i].DefinitionID]; isRecord && !isKnown {
+			refusal, err := refusalOfRecord(ctx, f, a, x)
+			if err != nil {
+				return nil, err
+			}
+			refuses[x.DefinitionID] = refusal != nil
+		}
+		if !isRecord || !refuses[x.DefinitionID] {
+			kept = append(kept, list[i])
+		}
+	}
+	return kept, nil
+}
+
+// RefusalOfReplay returns why one of some events cannot be retried, or nil.
+func RefusalOfReplay(ctx context.Context, f *fleet.Fleet, seqs []int64) (refusal, err error) {
+	refused, err := hidden.Of(f).Operator().RefusalsOfReplay(ctx, seqs)
+	return refused.First(), err
+}
+
+// replayable leaves out the events that cannot be retried, and returns a remark if there are any.
+func replayable(ctx context.Context, f *fleet.Fleet, seqs []int64) (kept []int64, remarks []string, _ error) {
+	refused, err := hidden.Of(f).Operator().RefusalsOfReplay(ctx, seqs)
+	if len(refused) > 0 {
+		remarks = append(remarks, "Left out, since no handler would get them: "+words.Number(store.Count{N: len(refused)}, "event")+
+			". For example, "+refused.First().Error()+".")
+	}
+	return slices.DeleteFunc(slices.Clone(seqs), func(seq int64) bool { return refused[seq] != nil }), remarks, err
+}
+
+// CountOtherJobs returns how many jobs a deletion of some executions would remove, beyond one for each id.
+func CountOtherJobs(ctx context.Context, f *fleet.Fleet, found []store.Summary, sparesFailedJobs bool) (n int, _ error) {
+	goes := func(job *joblist.Row) bool {
+		return !sparesFailedJobs || !job.IsEarlier() || job.State != jobrows.Failed
+	}
+	ids := slices.DeleteFunc(idsOf(found), func(id string) bool { return joblist.Query{IDs: []string{id}}.Check() != nil })
+	for part := range slices.Chunk(ids, tables.MostJobRows) {
+		q := joblist.Query{IDs: part, Only: goes}
+		err := joblist.Groups(ctx, f.Store().Sync(), q, joblist.Grouping{MostIDs: len(part)}, func(groups []joblist.Group) error {
+			for _, g := range groups {
+				n += len(g.Selected) - 1
+			}
+			return nil
+		})
+		if err != nil {
+			return 0, err
+		}
+	}
+	return n, nil
+}
+
+// AndOtherJobs returns the words that follow the executions of a deletion, or "" if n is 0.
+func AndOtherJobs(n int) string {
+	if n == 0 {
+		return ""
+	}
+	return ", and " + words.Number(store.Count{N: n}, "other job") + " with the same id"
+}

@@ -156,10 +156,12 @@ func (end JobEnd) addTo(history store.Object, withInput, toMend bool) string {
 		text = append(text, `,"stack":`...)
 		text = jsontext.AppendQuoted(text, errortext.Storable(end.Stack, errortext.MaxText))
 	}
+	var input string // It may be large, so it is copied only into the result.
 	if withInput {
 		text = append(text, `,"input":`...)
-		text = append(text, start.Data.Raw()...)
+		input = start.Data.Raw()
 	}
+	inputAt := len(text)
 	if toMend || end.WithKey {
 		text = append(text, `,"key":`...)
 		text = jsontext.AppendQuoted(text, start.ID)
@@ -175,7 +177,7 @@ func (end JobEnd) addTo(history store.Object, withInput, toMend bool) string {
 		text = append(text, `,"due":`...)
 		text = strconv.AppendInt(text, *end.Due, 10)
 	}
-	return string(append(text, "}}"...))
+	return string(text[:inputAt]) + input + string(text[inputAt:]) + "}}"
 }
 
 // JobOf returns what a finished job has kept, if it has, and if that can be read.

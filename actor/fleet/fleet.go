@@ -341,7 +341,8 @@ func (f *Fleet) prepare(ctx context.Context, definition, id, kind string, data a
 //     are due within 10 s.
 //   - Cached states take up to 64 MiB. Up to 20,000 of them belong to executions that have no pending events.
 //   - For each definition, a process tracks up to 100,000 ready or running executions. It reads a backlog only
-//     5,000 executions ahead, or 16 MiB of jobs without a priority if that occupies all workers. Including executions
+//     5,000 executions ahead, or 8 MiB of jobs without a priority if that occupies all workers. Beyond that, new jobs
+//     without a priority or a group also stay in the database. Including executions
 //     that are in backoff or suspended, it tracks up to 1,000,000, and logs when it reaches that number.
 //   - One read of the inbox returns up to 1,000 events. Those over 16 KiB take a second request, for 4 MiB at a time.
 //   - One commit covers up to 100 events or 2 MiB of an execution, or as many events as were handled in 100 ms.

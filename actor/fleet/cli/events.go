@@ -258,7 +258,22 @@ func (c *call) namedEvents() ([]int64, error) {
 	if err := c.checkGone(gone); err != nil {
 		return nil, err
 	}
+	if err := c.checkReplay(seqs); err != nil {
+		return nil, err
+	}
 	return seqs, c.warnOfReplay(seqs)
+}
+
+// checkReplay refuses to retry events if no handler would get one of them.
+func (c *call) checkReplay(seqs []int64) error {
+	if c.name == "discard" {
+		return nil
+	}
+	refusal, err := selection.RefusalOfReplay(c, c.Fleet, seqs)
+	if refusal != nil {
+		return fmt.Errorf("nothing was changed: %w", refusal)
+	}
+	return err
 }
 
 // checkGone refuses events that no longer exist. A discard accepts the parked starts that a cancellation has removed.
@@ -303,9 +318,9 @@ func (c *call) selectedEvents() ([]int64, error) {
 	}
 	c.nameErrors(selection.EventTexts(groups))
 	seqs := selection.Seqs(groups)
-	if c.name != "discard" && c.exec == "" {
+	if c.name != "discard" {
 		var remarks []string
-		seqs, remarks, err = selection.WithoutObsolete(c, c.Fleet, seqs)
+		seqs, remarks, err = selection.ToReplay(c, c.Fleet, seqs, c.exec != "")
 		for _, remark := range remarks {
 			c.note("%s", remark)
 		}

@@ -51,8 +51,9 @@ func TestCommandsSayWhatTheyRefuseAndWhatElseTheyReach(t *testing.T) {
 		code int
 		want string
 	}{
-		{"replay 2", 1, `"t" has finished, so no handler would get it`},
+		{"replay 2", 1, `nothing was changed: event 2 cannot be retried: "t" has finished, so no handler would get it`},
 		{"replay -all -yes", 0, "Left out, since no handler would get them: 1 event."},
+		{"replay -execution t -yes", 0, "Left out, since no handler would get them: 1 event."},
 		{"discard 2", 0, "Removed: 1 event"},
 		{"suspend i", 1, "needs a worker"},
 		{"cancel i", 1, "needs a worker"},

@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/actor/fleet/internal/admin/control"
 	"github.com/quorate/quorate/actor/fleet/internal/admin/joblist"
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/actor/fleet/internal/format/runlog"
@@ -90,7 +91,13 @@ func (v *one) Clash() *store.InboxEntry { return selection.ParkedClash(v.Inspect
 
 // CanSend reports whether it takes messages.
 func (v *one) CanSend() bool {
-	return v.Standing.Status != "" && !v.Standing.Status.Finished() && !v.isSurelyJob
+	return v.Standing.Status != "" && !v.Standing.Status.Finished() && !v.isSurelyJob && !v.LacksWorker()
+}
+
+// LacksWorker reports whether it is a record for which the actions that need a worker are not offered.
+func (v *one) LacksWorker() bool {
+	isOpenRecord := v.Execution != nil && record.IsTypedRecord(v.Execution) && !v.Execution.Status.Finished()
+	return isOpenRecord && !slices.Contains(v.Actions, fleet.ActionCancel)
 }
 
 // Awaited returns the message for which a run waits, or "".
@@ -116,6 +123,9 @@ type event struct {
 	store.InboxEntry
 	Data template.HTML
 }
+
+// IsAtWork reports whether a handler or step runs for it, and needs no help.
+func (e event) IsAtWork() bool { return control.IsAtWork(&e.InboxEntry) }
 
 func (r *request) execution(w http.ResponseWriter) error {
 	id := r.Get("id")

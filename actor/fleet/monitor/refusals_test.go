@@ -47,7 +47,9 @@ func TestAnEventOfAFinishedExecutionIsNotRetried(t *testing.T) {
 			on(t, func(t *testing.T, f *fleettest.Fleet, v *visitor, _ *atomic.Bool) {
 				till := fleet.Define[struct{}](f.Fleet, "till", opts...)
 				fleet.On(till, "open", func(context.Context, *fleet.Step[struct{}], struct{}) error { return nil })
-				fleet.On(till, "pay", func(context.Context, *fleet.Step[struct{}], struct{}) error { return fleet.Permanent(errors.New("broken")) })
+				fleet.On(till, "pay", func(context.Context, *fleet.Step[struct{}], struct{}) error {
+					return fleet.Permanent(errors.New("broken"))
+				})
 				f.Send("till", "t", "open", nil)
 				f.Send("till", "t", "pay", nil)
 				harness.Must(t, f.Terminate(t.Context(), "t"))
@@ -93,7 +95,8 @@ func TestARecordHasNoButtonsThatNeedAWorker(t *testing.T) {
 		_, err := actor.RecordsOf[struct{ Cents int }](f.Store(), "invoice").Upsert(t.Context(), "i", func(*struct{ Cents int }, *store.Commit) error { return nil }).Await(t.Context())
 		harness.Must(t, err)
 
-		wantsNoButton(t, v.get("?id=i"), "suspend", "cancel")
+		wantsNoButton(t, v.get("?id=i"), "suspend", "cancel", "send")
+		wants(t, v.get("?id=i"), "No worker handles this record")
 		for _, do := range []string{"suspend", "cancel"} {
 			wants(t, v.refused("id=i&do="+do), "needs a worker")
 			wants(t, v.asked("definition=invoice&do="+do), "Left out, since this action needs a worker, and none handles them: 1 record.")
@@ -124,6 +127,7 @@ func duringAStep(t *testing.T, test func(t *testing.T, v *visitor)) {
 
 func TestTheEventOfARunningStepCannotBeDiscarded(t *testing.T) {
 	duringAStep(t, func(t *testing.T, v *visitor) {
+		wantsNoButton(t, v.get("?id=a"), "discard")
 		wants(t, v.refused("do=discard&id=a&seq=1&sure=yes"), "cancel the run instead")
 	})
 }

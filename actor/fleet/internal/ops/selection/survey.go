@@ -146,8 +146,3 @@ func idsOf(found []store.Summary) (ids []string) {
 	}
 	return ids
 }
-
-// WithoutObsolete is [ToReplay] for filters that name no id.
-func WithoutObsolete(ctx context.Context, f *fleet.Fleet, seqs []int64) (kept []int64, remarks []string, _ error) {
-	return ToReplay(ctx, f, seqs, false)
-}

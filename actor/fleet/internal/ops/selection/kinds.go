@@ -46,18 +46,29 @@ func (q Executions) examplesOf(ctx context.Context, f *fleet.Fleet, groups []sto
 			examples = append(examples, example{g, g.Error})
 			continue
 		}
-		members := q
-		members.Error, members.ownError = g.Error, true
-		found, more, err := members.Find(ctx, f, mostCompared)
-		if err == nil {
-			err = completeErrors(ctx, f, found)
-		}
+		found, more, err := q.membersOf(ctx, f, g.Error)
 		if err != nil {
 			return nil, err
 		}
 		examples = append(examples, errorsOf(found, more)...)
 	}
 	return examples, nil
+}
+
+// membersOf returns the first executions of a group with their whole errors, and whether there are more.
+func (q Executions) membersOf(ctx context.Context, f *fleet.Fleet, group string) (found []store.Summary, more bool, _ error) {
+	q.Error, q.ownError = group, true
+	q.Cursor, q.Limit = "", searchPage
+	for {
+		page, err := q.page(ctx, f)
+		if err != nil {
+			return nil, false, err
+		}
+		found = append(found, page.Items...)
+		if q.Cursor = page.Next; q.Cursor == "" || len(found) >= mostCompared {
+			return found, q.Cursor != "", completeErrors(ctx, f, found)
+		}
+	}
 }
 
 func isWholeText(group string) bool { return !strings.Contains(group, "#") && !mayBeCut(group) }

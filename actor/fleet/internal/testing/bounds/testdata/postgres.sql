@@ -8945,14 +8945,15 @@ SELECT e.quorate_summary AS summary,
     WHERE e.definition_id=substr(?1,2) AND e.quorate_list=?2
     ORDER BY e.quorate_moved DESC
     LIMIT 1
-  ) AS is_run
+  ) AS is_run,
+  CASE WHEN octet_length(CAST(e.quorate_summary AS TEXT))>200 THEN quorate_json(CAST(e.data AS TEXT),'error') END AS long_error
 FROM executions e CROSS JOIN generate_series(1,(SELECT 1)) no_sort
 WHERE e.definition_id=substr(?1,2) AND e.quorate_list=?2
 ORDER BY e.quorate_moved DESC
 LIMIT ?3;
 
 -- errors of jobs
-SELECT substr(h.data,1,400) AS beginning
+SELECT substr(h.data,1,strpos(h.data,',"context":')) AS beginning
 FROM quorate_history h CROSS JOIN generate_series(1,(SELECT 1)) no_sort
 WHERE h.definition_id=substr(?1,2) AND h.ending=?2 AND h.finished>0
 ORDER BY h.finished DESC
@@ -9904,7 +9905,8 @@ WHERE EXISTS(SELECT 1 FROM quorate_replies WHERE execution_id=?1 AND call_id=?2 
 DELETE FROM quorate_replies WHERE execution_id=?1 AND call_id=?2 AND data=?3;
 
 -- held-up runs
-SELECT l.value AS error,e.id AS id,e.version AS version,e.quorate_summary AS summary
+SELECT l.value AS error,e.id AS id,e.version AS version,e.quorate_summary AS summary,
+  CASE WHEN octet_length(CAST(e.quorate_summary AS TEXT))>200 THEN quorate_json(CAST(e.data AS TEXT),'error') END AS long_error
 FROM quorate_labels l CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=l.execution_id OFFSET 0) e
 WHERE l.name='.error'
   AND l.value>?

@@ -6725,14 +6725,18 @@ SELECT e.quorate_summary AS summary,
     WHERE e.definition_id=substr(?1,2) AND e.quorate_list=?2
     ORDER BY e.quorate_moved DESC
     LIMIT 1
-  ) AS is_run
+  ) AS is_run,
+  CASE
+    WHEN length(CAST(e.quorate_summary AS BLOB))>200
+      THEN CASE WHEN json_valid(CAST(e.data AS TEXT)) THEN json_extract(CAST(e.data AS TEXT),'$."error"') END
+  END AS long_error
 FROM executions e
 WHERE e.definition_id=substr(?1,2) AND e.quorate_list=?2
 ORDER BY e.quorate_moved DESC
 LIMIT ?3;
 
 -- errors of jobs
-SELECT substr(h.data,1,400) AS beginning
+SELECT substr(h.data,1,instr(h.data,',"context":')) AS beginning
 FROM quorate_history h
 WHERE h.definition_id=substr(?1,2) AND h.ending=?2 AND h.finished>0
 ORDER BY h.finished DESC
@@ -7802,7 +7806,11 @@ WHERE EXISTS(SELECT 1 FROM quorate_replies WHERE execution_id=?1 AND call_id=?2 
 DELETE FROM quorate_replies WHERE execution_id=?1 AND call_id=?2 AND data=?3;
 
 -- held-up runs
-SELECT l.value AS error,e.id AS id,e.version AS version,e.quorate_summary AS summary
+SELECT l.value AS error,e.id AS id,e.version AS version,e.quorate_summary AS summary,
+  CASE
+    WHEN length(CAST(e.quorate_summary AS BLOB))>200
+      THEN CASE WHEN json_valid(CAST(e.data AS TEXT)) THEN json_extract(CAST(e.data AS TEXT),'$."error"') END
+  END AS long_error
 FROM quorate_labels l CROSS JOIN executions e
 WHERE e.id=l.execution_id
   AND l.name='.error'

@@ -252,7 +252,7 @@ var waysOfActing = []wayOfActing{
 		return s.press("do="+verb+"-list&definition="+s.definition, meanwhile)
 	}},
 	{"list of executions", "cancel", func(s *workScene, verb string, meanwhile func()) string {
-		return s.press("do="+verb+"&status=scheduled,queued,running,retrying,parked,suspended&prefix="+url.QueryEscape(s.id), meanwhile)
+		return s.press("do="+verb+"&status=scheduled,queued,running,retrying,parked,suspended&definition="+s.definition, meanwhile)
 	}},
 	{"own page", "cancel terminate delete retry rerun restart", func(s *workScene, verb string, meanwhile func()) string {
 		id := "id=" + url.QueryEscape(s.id)

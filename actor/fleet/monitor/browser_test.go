@@ -230,8 +230,9 @@ func TestBrowserFindsPastedTextAndShowsWhatWaits(t *testing.T) {
 	for i, typed := range [][2]string{{"search", "order: 2128"}, {"search", `"read timed out"`}, {"q", "order: 2128"}, {"prefix", "acme/ "}} {
 		b.open(address + "?view=list")
 		b.submit(typed[0], typed[1])
-		sees(fmt.Sprint("pasted-", i), "acme/1", "Nothing matches what you typed")
+		sees(fmt.Sprint("pasted-", i), "acme/1")
 	}
+	wants(t, b.text(), "Nothing matches what you typed") // Only the prefix was not understood as it was typed.
 	if complaints := b.complaints(); len(complaints) > 0 {
 		t.Errorf("the browser has complained: %q", complaints)
 	}

@@ -31,19 +31,19 @@ type anchor struct {
 
 // tie is a slot that is held under an anchor, or was and may still be in its row.
 type tie struct {
-	hold  *hold
-	slots *Slots
-	made  atomic.Pointer[time.Time] // when the row was first seen to be tied
+	hold   *hold
+	slots  *Slots
+	tiedAt atomic.Pointer[time.Time] // when the row was first seen to be tied
 }
 
 // tied reports whether the hold is renewed by way of its anchor.
-func (h *hold) tied() bool {
+func (h *hold) isTied() bool {
 	t := h.tie.Load()
-	return t != nil && t.made.Load() != nil
+	return t != nil && t.tiedAt.Load() != nil
 }
 
 // toTie reports whether a renewal should tie the hold to its anchor.
-func (h *hold) toTie() bool { return h.tie.Load() != nil }
+func (h *hold) wantsTie() bool { return h.tie.Load() != nil }
 
 // slotToken returns a new token for a slot. It is unique because the anchor's token is.
 func (a *anchor) slotToken() string {
@@ -60,8 +60,8 @@ func (a *anchor) add(t *tie) {
 
 // anchors are those of a provider, and what it has seen of the others'.
 type anchors struct {
-	p      *Provider
-	taking chan struct{} // full while one is being acquired
+	p         *Provider
+	acquiring chan struct{} // full while one is being acquired
 
 	mu      sync.Mutex
 	byLease map[time.Duration]*anchor
@@ -69,14 +69,14 @@ type anchors struct {
 }
 
 // use returns a valid anchor, for which the caller has to call done.
-func (as *anchors) use(ctx context.Context, opts LockOptions) (*anchor, error) {
+func (as *anchors) acquire(ctx context.Context, opts LockOptions) (*anchor, error) {
 	select {
-	case as.taking <- struct{}{}:
-		defer func() { <-as.taking }()
+	case as.acquiring <- struct{}{}:
+		defer func() { <-as.acquiring }()
 	case <-ctx.Done():
 		return nil, retry.Ended(ctx)
 	}
-	if a := as.share(opts.Lease); a != nil {
+	if a := as.addUser(opts.Lease); a != nil {
 		return a, nil
 	}
 	opts.KeepAlive = false // not before the renewer can tell it from a member
@@ -86,7 +86,7 @@ func (as *anchors) use(ctx context.Context, opts LockOptions) (*anchor, error) {
 	}
 	a := &anchor{ReadHeld: held, users: 1, ties: make(map[serial]*tie)}
 	held.anchor = a
-	as.p.keep(&held.hold, held.Until().Add(-opts.Lease))
+	as.p.keepAlive(&held.hold, held.Until().Add(-opts.Lease))
 	as.mu.Lock()
 	defer as.mu.Unlock()
 	as.byLease[opts.Lease] = a
@@ -94,7 +94,7 @@ func (as *anchors) use(ctx context.Context, opts LockOptions) (*anchor, error) {
 }
 
 // share adds a user to the anchor with this lease, if there is a valid one.
-func (as *anchors) share(lease time.Duration) *anchor {
+func (as *anchors) addUser(lease time.Duration) *anchor {
 	as.mu.Lock()
 	defer as.mu.Unlock()
 	a := as.byLease[lease]
@@ -106,7 +106,7 @@ func (as *anchors) share(lease time.Duration) *anchor {
 }
 
 // done releases the anchor if this was its last user, who must hold no slot under it any more.
-func (as *anchors) done(ctx context.Context, a *anchor) error {
+func (as *anchors) release(ctx context.Context, a *anchor) error {
 	as.mu.Lock()
 	a.users--
 	last := a.users == 0

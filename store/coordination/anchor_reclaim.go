@@ -36,7 +36,7 @@ func (r lockRow) anchor() (token string, tied bool) {
 
 // query returns the statement that reads all anchors.
 func (as *anchors) query() engine.Statement {
-	return statement(memberRowsSQL, engine.Text(lease.AnchorName), as.p.judge())
+	return statement(memberRowsSQL, engine.Text(lease.AnchorName), as.p.expiryCutoff())
 }
 
 // reclaim frees the slots with names from first to last that are tied to one of the anchors with these
@@ -47,13 +47,13 @@ func (as *anchors) reclaim(ctx context.Context, first, last string, tokens []str
 	as.mu.Lock()
 	as.seen.update("", 0, rows, processes)
 	for _, token := range slices.Compact(tokens) {
-		version := never.version
+		version := noRevision.version
 		if m := as.seen.others[token]; m.state == memberDead {
 			version = m.seen.version
 		} else if m.state != memberGone {
 			continue
 		}
-		end = append(end, statement(endAnchorSQL, engine.Text(token), as.p.judge(), engine.Int(version)))
+		end = append(end, statement(endAnchorSQL, engine.Text(token), as.p.expiryCutoff(), engine.Int(version)))
 		free = append(free, statement(reclaimSQL[as.p.traits.Dialect], engine.Text(first), engine.Text(last), engine.Text(token)))
 	}
 	as.mu.Unlock()
@@ -69,7 +69,7 @@ func (as *anchors) reclaim(ctx context.Context, first, last string, tokens []str
 
 // reclaimOne is reclaim for one slot.
 func (as *anchors) reclaimOne(ctx context.Context, name, anchor string) (bool, error) {
-	res, processes, err := as.p.lookTogether(ctx, []engine.Statement{as.query()})
+	res, processes, err := as.p.readInGroup(ctx, []engine.Statement{as.query()})
 	if err != nil {
 		return false, err
 	}

@@ -64,7 +64,7 @@ func (a *anchor) countedRenewal() engine.Statement {
 		ranges = a.ranges()
 	}
 	return statement(anchorRenewSQL+"("+tiedSQL[a.p.traits.Dialect]+")",
-		engine.Text(a.token), jsonText(ranges), a.p.judge(), a.p.now(0), engine.Text(formatBitmap(expected)))
+		engine.Text(a.token), jsonText(ranges), a.p.expiryCutoff(), a.p.now(0), engine.Text(formatBitmap(expected)))
 }
 
 func jsonText(object map[string]string) engine.Value {
@@ -73,9 +73,9 @@ func jsonText(object map[string]string) engine.Value {
 }
 
 // renewedBy goes on after a statement that was sent at the moment sent has renewed the anchor.
-func (a *anchor) renewedBy(stmt engine.Statement, sent time.Time) {
+func (a *anchor) afterRenewal(stmt engine.Statement, sent time.Time) {
 	if !stmt.Returning {
-		a.listed(sent, stmt.Args[len(stmt.Args)-1])
+		a.reconcileTies(sent, stmt.Args[len(stmt.Args)-1])
 		return
 	}
 	a.p.spawn(func(ctx context.Context) {
@@ -87,7 +87,7 @@ func (a *anchor) renewedBy(stmt engine.Statement, sent time.Time) {
 			a.p.nextRenewal(&a.hold, time.Now().Add(a.lease/renewWindow))
 			return
 		}
-		a.listed(sent, res[0].Fields(0, 1)[0])
+		a.reconcileTies(sent, res[0].Fields(0, 1)[0])
 	})
 }
 
@@ -112,7 +112,7 @@ func (a *anchor) ranges() map[string]string {
 }
 
 // listed takes the bitmap of the slots that were tied to the anchor after the moment sent.
-func (a *anchor) listed(sent time.Time, bitmap engine.Value) {
+func (a *anchor) reconcileTies(sent time.Time, bitmap engine.Value) {
 	text, _ := bitmap.Text()
 	strays := parseBitmap(text)
 	now := time.Now()
@@ -126,24 +126,24 @@ func (a *anchor) listed(sent time.Time, bitmap engine.Value) {
 			continue
 		}
 		delete(strays, id)
-		switch made := t.made.Load(); {
+		switch tiedAt := t.tiedAt.Load(); {
 		case !t.hold.Valid(): // it is being released
 		case listed:
-			t.made.CompareAndSwap(nil, &now)
+			t.tiedAt.CompareAndSwap(nil, &now)
 			t.hold.extend(sent)
-		case made != nil && made.Before(sent):
-			_ = t.hold.renewed(sent, nil) // it is lost, unless a release explains it
+		case tiedAt != nil && tiedAt.Before(sent):
+			_ = t.hold.applyRenewal(sent, nil) // it is lost, unless a release explains it
 		}
 	}
 	a.mu.Unlock()
 	if len(strays) > 0 {
-		a.free(strays)
+		a.freeStrays(strays)
 	}
 }
 
 // free gives up tied slots whose holds are over. An outage during a handover can leave thousands of them, so they share
 // one statement. If a slot is not freed, a later renewal lists it again.
-func (a *anchor) free(strays map[serial]bool) {
+func (a *anchor) freeStrays(strays map[serial]bool) {
 	var ids []string
 	for n := range strays {
 		ids = append(ids, n.id())

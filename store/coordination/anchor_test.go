@@ -124,7 +124,7 @@ func TestLateAcquisitionLeavesASlotTied(t *testing.T) {
 		f.workers(f.tap.Engine, 1, 1, 1)
 		after(6 * time.Second)
 		token, _, _, _ := f.row("~name0/0")
-		_, err := f.tap.Exec(f.ctx, []engine.Statement{f.p.lockAcquire("~name0/0", token, 15*time.Second, never)})
+		_, err := f.tap.Exec(f.ctx, []engine.Statement{f.p.lockAcquire("~name0/0", token, 15*time.Second, noRevision)})
 		f.ok(err)
 		f.areTied(1)
 	})

@@ -36,7 +36,7 @@ type flight struct {
 }
 
 // join returns the flight with this id. If mine is true, the caller must run it and then call end.
-func (fs *flights) join(id flightKey) (f *flight, mine bool) {
+func (fs *flights) join(id flightKey) (f *flight, isOwner bool) {
 	fs.mu.Lock()
 	defer fs.mu.Unlock()
 	if f = fs.running[id]; f != nil {
@@ -85,7 +85,7 @@ func (c *Cache) await(ctx context.Context, f *flight) error {
 	if !f.isResolved() {
 		return context.Cause(ctx)
 	}
-	storing, cancel := c.patience(ctx, ctx)
+	storing, cancel := c.forOptionalRequest(ctx, ctx)
 	defer cancel()
 	select {
 	case <-f.done:

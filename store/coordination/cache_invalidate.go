@@ -18,7 +18,7 @@ const (
 	// backlogChunk is how many of them share a request.
 	backlogChunk = 256
 	// backlogPatience is for how long such a request is repeated. One that is too slow would never succeed.
-	backlogPatience = time.Hour
+	backlogRetryLimit = time.Hour
 )
 
 // target is what an invalidation removes: a key, the keys of a tag, or the whole cache.
@@ -49,17 +49,17 @@ func (c *Cache) invalidateNamed(ctx context.Context, kind string, names []string
 // invalidate tries for twice the provider's time limit, and then leaves the targets to the background.
 func (c *Cache) invalidate(ctx context.Context, targets []target) error {
 	stmts := c.invalidation(targets)
-	err := persist(context.WithoutCancel(ctx), 2*c.p.limit, func(ctx context.Context) error {
+	err := resendUntilDefinite(context.WithoutCancel(ctx), 2*c.p.limit, func(ctx context.Context) error {
 		_, err := c.p.doBulk(ctx, "invalidate cache", c.name, stmts...)
 		switch {
 		case engine.OutcomeOf(err) == engine.Applied:
 			return nil
-		case passing(err), ctx.Err() != nil:
-			return doubtful(err) // a later attempt may apply it
+		case isTransient(err), ctx.Err() != nil:
+			return asUnknownOutcome(err) // a later attempt may apply it
 		}
 		return err
 	})
-	if passing(err) && c.p.backlog.add(c.name, targets) {
+	if isTransient(err) && c.p.backlog.add(c.name, targets) {
 		c.p.spawn(c.completeInvalidations)
 	}
 	return err
@@ -78,7 +78,7 @@ func (c *Cache) invalidation(targets []target) []engine.Statement {
 			count, stmts = 1, append(stmts, c.clearStatements()...)
 		}
 	}
-	return slices.Insert(stmts, 0, c.begin(count))
+	return slices.Insert(stmts, 0, c.beginWrite(count))
 }
 
 // completeInvalidations sends the cache's backlog until it is empty.
@@ -96,7 +96,7 @@ func (c *Cache) completeInvalidations(ctx context.Context) {
 			}
 			return err
 		}
-		err := c.p.outlast(send(), time.Now().Add(backlogPatience), send)
+		err := c.p.retryDuringOutage(send(), time.Now().Add(backlogRetryLimit), send)
 		if err == nil {
 			continue
 		}

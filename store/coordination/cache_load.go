@@ -69,7 +69,7 @@ func (c *Cache) getOrLoad(ctx context.Context, key string, seen *entry, ttl time
 	reading, stopReading := context.WithCancel(ctx)
 	defer stopReading()
 	for {
-		e, late, err := c.peekOrLeave(reading, key, tags)
+		e, late, err := c.peekOrTimeOut(reading, key, tags)
 		if err != nil {
 			if ctx.Err() != nil {
 				return nil, err
@@ -81,12 +81,12 @@ func (c *Cache) getOrLoad(ctx context.Context, key string, seen *entry, ttl time
 		}
 		*seen = e
 		early := e.live()
-		if early && !c.early(&e) {
+		if early && !c.shouldRefreshEarly(&e) {
 			return e.value, nil
 		}
-		f, mine := c.p.flights.join(flightKey{cache: c.name, key: key, version: e.version, mark: e.mark})
+		f, isOwner := c.p.flights.join(flightKey{cache: c.name, key: key, version: e.version, mark: e.mark})
 		switch {
-		case mine:
+		case isOwner:
 			tags := slices.Clone(tags) // The flight may outlive the call.
 			c.launch(ctx, f, func(computing context.Context) { c.compute(computing, ctx, f, &e, ttl, load, tags) })
 		case early:
@@ -97,16 +97,16 @@ func (c *Cache) getOrLoad(ctx context.Context, key string, seen *entry, ttl time
 			return nil, err
 		case f.isResolved():
 			return slices.Clone(f.value), f.err
-		case mine && f.panicked != nil:
+		case isOwner && f.panicked != nil:
 			panic(f.panicked)
-		case mine:
+		case isOwner:
 			runtime.Goexit() // as load has
 		}
 	}
 }
 
 // early reports whether to refresh a value that lives.
-func (c *Cache) early(e *entry) bool {
+func (c *Cache) shouldRefreshEarly(e *entry) bool {
 	beta := c.opts.EarlyRefresh
 	return beta > 0 && e.took > 0 && float64(e.remaining) <= -float64(e.took)*beta*math.Log(1-rand.Float64())
 }
@@ -157,7 +157,7 @@ func (c *Cache) compute(ctx, caller context.Context, f *flight, seen *entry, ttl
 		}
 	}
 	// Others may have computed it since it was read.
-	reading, cancel := c.patience(ctx, caller)
+	reading, cancel := c.forOptionalRequest(ctx, caller)
 	defer cancel()
 	e, err := c.peek(reading, key, tags)
 	switch {
@@ -178,11 +178,11 @@ func (c *Cache) compute(ctx, caller context.Context, f *flight, seen *entry, ttl
 	}
 	f.resolve(ctx, value, nil)
 	took := time.Since(began)
-	if took > tombstone/2 || len(value) > c.opts.MaxValue {
+	if took > tombstoneLife/2 || len(value) > c.opts.MaxValue {
 		c.warn("coordination: a value was not stored", fmt.Errorf("it has %d bytes and took %v", len(value), took))
 		return
 	}
-	if _, err := c.p.doBulk(context.WithoutCancel(ctx), "keep in cache", c.name, c.keepStatements(key, value, &e, took, ttl, tags)...); err != nil {
+	if _, err := c.p.doBulk(context.WithoutCancel(ctx), "keep in cache", c.name, c.storeResultStatements(key, value, &e, took, ttl, tags)...); err != nil {
 		c.warn("coordination: a value was not stored", err)
 	}
 }
@@ -190,14 +190,14 @@ func (c *Cache) compute(ctx, caller context.Context, f *flight, seen *entry, ttl
 // warn logs what no caller hears of, at most once in logEvery.
 func (c *Cache) warn(what string, err error) {
 	now := time.Now().UnixNano()
-	if last := c.warned.Load(); now-last >= int64(logEvery) && c.warned.CompareAndSwap(last, now) {
+	if last := c.lastWarning.Load(); now-last >= int64(logEvery) && c.lastWarning.CompareAndSwap(last, now) {
 		c.p.log.Warn(what, "cache", c.name, "error", err)
 	}
 }
 
 // staleOr returns the value of e if it may be served in place of a failure, and otherwise the failure.
 func (c *Cache) staleOr(ctx context.Context, key string, e *entry, tags []string, failure error) ([]byte, error) {
-	if !e.spare() || ctx.Err() != nil || !c.still(ctx, key, e, tags) {
+	if !e.canServeStale() || ctx.Err() != nil || !c.canStillServeStale(ctx, key, e, tags) {
 		return nil, failure
 	}
 	c.warn("coordination: the cache returned an expired value, because computing a new one failed", failure)
@@ -206,12 +206,12 @@ func (c *Cache) staleOr(ctx context.Context, key string, e *entry, tags []string
 
 // still reports whether e is still the newest that is known of the key. It does not read the value again, because
 // many callers may have to ask within staleGrace.
-func (c *Cache) still(ctx context.Context, key string, e *entry, tags []string) bool {
+func (c *Cache) canStillServeStale(ctx context.Context, key string, e *entry, tags []string) bool {
 	now, err := c.readEntry(ctx, key, c.confirmStatement(key), tags)
 	if err != nil {
 		return false
 	}
-	return now.version == e.version && now.mark == e.mark && now.spare()
+	return now.version == e.version && now.mark == e.mark && now.canServeStale()
 }
 
 // lockKey takes the lock of a key. If another process has it, lockKey may instead find a live value: the one which that
@@ -239,7 +239,7 @@ func (c *Cache) lockKey(ctx context.Context, key string, seen *entry, tags []str
 func (c *Cache) awaitHolder(ctx context.Context, l *Lock, key string, tags []string) (*entry, error) {
 	for retry.Sleep(ctx, jittered(l.opts.RetryInterval, jitter)) {
 		// The holder stores before it releases, so in this order no value is missed.
-		lock, err := l.look(ctx)
+		lock, err := l.poll(ctx)
 		if err != nil {
 			return nil, err
 		}

@@ -371,7 +371,7 @@ func TestValueThatTookTooLongOrIsTooLargeIsNotKept(t *testing.T) {
 		c := f.cache(f.p, "limits", CacheOptions{MaxValue: 5})
 		f.gets(c, "large", "123456", value("123456"))
 		f.gets(c, "slow", "v", func(context.Context) ([]byte, error) {
-			after(tombstone/2 + time.Microsecond)
+			after(tombstoneLife/2 + time.Microsecond)
 			return []byte("v"), nil
 		})
 		f.has(c, map[string]string{"large": "", "slow": ""})

@@ -30,7 +30,7 @@ func (s *silence) length() time.Duration {
 
 // patience returns the context for a request that GetOrSet can do without. An engine may wait out an outage until the
 // context ends, so the request gets only half of the caller's time.
-func (c *Cache) patience(ctx, caller context.Context) (context.Context, context.CancelFunc) {
+func (c *Cache) forOptionalRequest(ctx, caller context.Context) (context.Context, context.CancelFunc) {
 	deadline, hasDeadline := caller.Deadline()
 	if !hasDeadline {
 		return ctx, func() {}
@@ -48,12 +48,12 @@ type lateRead struct {
 
 // peekOrLeave is like peek, but leaves time for a load. It does not cancel a read that takes too long, because the
 // database may only be slow. It returns such a read with the error. The read ends with ctx.
-func (c *Cache) peekOrLeave(ctx context.Context, key string, tags []string) (entry, *lateRead, error) {
+func (c *Cache) peekOrTimeOut(ctx context.Context, key string, tags []string) (entry, *lateRead, error) {
 	if _, hasDeadline := ctx.Deadline(); !hasDeadline {
 		e, err := c.peek(ctx, key, tags)
 		return e, nil, err
 	}
-	waiting, cancel := c.patience(ctx, ctx)
+	waiting, cancel := c.forOptionalRequest(ctx, ctx)
 	defer cancel()
 	read := &lateRead{done: make(chan struct{})}
 	tags = slices.Clone(tags) // The read may outlive the call.
@@ -103,8 +103,8 @@ func (r *lateRead) awaitHit() bool {
 func (c *Cache) loadUnread(ctx context.Context, key string, earlierLoads uint64, load func(context.Context) ([]byte, error)) ([]byte, error) {
 	id := flightKey{cache: c.name, key: key, isUnread: true}
 	for ctx.Err() == nil {
-		f, mine := c.p.flights.join(id)
-		if mine {
+		f, isOwner := c.p.flights.join(id)
+		if isOwner {
 			defer c.p.flights.end(f)
 			value, err := load(ctx)
 			f.resolve(ctx, value, err)

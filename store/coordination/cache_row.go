@@ -27,7 +27,7 @@ import (
 //
 // Tombstones and marks are kept for an hour, so the result of a computation that takes more
 // than half of that is never stored.
-const tombstone = time.Hour
+const tombstoneLife = time.Hour
 
 // clearedTag is the tag that every key has.
 const clearedTag = "*"
@@ -54,14 +54,14 @@ ON CONFLICT(space,tag,key) DO UPDATE SET mark=quorate_cache_tags.mark+excluded.m
 
 	// These two change a key's tags only if its row has the version ?3, so a computation whose result was not stored
 	// leaves the tags of the newer value alone.
-	ifMine          = ` AND EXISTS (SELECT 1 FROM quorate_cache WHERE space=?1 AND key=?2 AND version=?3)`
-	cacheTagMineSQL = `INSERT INTO quorate_cache_tags (space,tag,key,mark,until)
+	ifStored            = ` AND EXISTS (SELECT 1 FROM quorate_cache WHERE space=?1 AND key=?2 AND version=?3)`
+	cacheTagIfStoredSQL = `INSERT INTO quorate_cache_tags (space,tag,key,mark,until)
 SELECT space,?4,key,0,until FROM quorate_cache WHERE space=?1 AND key=?2 AND version=?3
 ON CONFLICT(space,tag,key) DO UPDATE SET until=excluded.until`
 )
 
 const (
-	bury = `UPDATE quorate_cache SET value='', expires=0, until=?3, took=0, version=?4`
+	setTombstone = `UPDATE quorate_cache SET value='', expires=0, until=?3, took=0, version=?4`
 
 	// Both indexes of the tags begin with the cache, so on PostgreSQL these name theirs by its order.
 	tagsByKey = ` FROM quorate_cache_tags t` + query.NoSort + ` WHERE t.space=?1 AND t.key BETWEEN ?2 AND ?2 ORDER BY t.key`
@@ -78,27 +78,27 @@ var (
 		engine.SQLite:     `DELETE FROM quorate_cache_tags WHERE space=?1 AND tag=?2 AND key<>''`,
 		engine.PostgreSQL: `DELETE FROM quorate_cache_tags WHERE ctid=ANY(ARRAY(SELECT t.ctid` + tagsByTag + `))`,
 	}
-	cacheBuryTaggedSQL = [...]string{
-		engine.SQLite:     bury + ` WHERE space=?1 AND key IN (SELECT key FROM quorate_cache_tags WHERE space=?1 AND tag=?2 AND key<>'')`,
-		engine.PostgreSQL: bury + ` FROM (SELECT t.space,t.key` + tagsByTag + `) t WHERE quorate_cache.space=ANY(ARRAY[t.space]) AND quorate_cache.key=t.key`,
+	cacheTombstoneTaggedSQL = [...]string{
+		engine.SQLite:     setTombstone + ` WHERE space=?1 AND key IN (SELECT key FROM quorate_cache_tags WHERE space=?1 AND tag=?2 AND key<>'')`,
+		engine.PostgreSQL: setTombstone + ` FROM (SELECT t.space,t.key` + tagsByTag + `) t WHERE quorate_cache.space=ANY(ARRAY[t.space]) AND quorate_cache.key=t.key`,
 	}
 )
 
 // entry is a row as one request saw it; the zero entry is no row.
 type entry struct {
-	value     []byte
-	expires   int64 // 0 in a tombstone
-	version   int64
-	took      time.Duration // how long the computation ran, or 0 for a value that was set
-	remaining time.Duration // until the value ends
-	reserve   time.Duration // until the value is too old even to be served stale
-	mark      int64         // the greatest mark of the caller's tags; only peek reads it
+	value          []byte
+	expires        int64 // 0 in a tombstone
+	version        int64
+	took           time.Duration // how long the computation ran, or 0 for a value that was set
+	remaining      time.Duration // until the value ends
+	staleRemaining time.Duration // until the value is too old even to be served stale
+	mark           int64         // the greatest mark of the caller's tags; only peek reads it
 }
 
 func (e *entry) live() bool { return e.expires != 0 && e.remaining > 0 }
 
 // spare reports whether the value may still be served stale, when its computation fails.
-func (e *entry) spare() bool { return e.expires != 0 && e.reserve > 0 }
+func (e *entry) canServeStale() bool { return e.expires != 0 && e.staleRemaining > 0 }
 
 // stored returns a caller's key or tag as the tables have it. The slash keeps it apart from the cache's own rows.
 func stored(text string) engine.Value { return engine.Text("/" + text) }
@@ -137,7 +137,7 @@ func (c *Cache) entry(res *engine.Result) (entry, error) {
 	// A row that was written far in the future comes from a wrong clock. Its true end is unknown, so it counts as
 	// ended.
 	if n[6] <= micros(maxSkew) {
-		e.remaining, e.reserve = time.Duration(n[4])*time.Microsecond, time.Duration(n[5])*time.Microsecond
+		e.remaining, e.staleRemaining = time.Duration(n[4])*time.Microsecond, time.Duration(n[5])*time.Microsecond
 	}
 	if ok && e.expires != 0 {
 		e.value, ok = decodeValue(text)
@@ -162,28 +162,28 @@ func (c *Cache) setStatements(key string, value []byte, ttl time.Duration, tags 
 
 func (c *Cache) deleteStatements(key string) []engine.Statement {
 	return []engine.Statement{
-		statement(cacheSetSQL, c.space(), stored(key), engine.Text(""), engine.Int(0), c.p.now(tombstone), engine.Int(0), nonce(), c.p.now(0)),
+		statement(cacheSetSQL, c.space(), stored(key), engine.Text(""), engine.Int(0), c.p.now(tombstoneLife), engine.Int(0), nonce(), c.p.now(0)),
 		statement(cacheUntagSQL[c.p.traits.Dialect], c.space(), stored(key)),
 	}
 }
 
 // begin returns the first statement of each request that writes. n is 1 for an invalidation, and otherwise 0.
-func (c *Cache) begin(n int64) engine.Statement { return beginCache(c.name, n) }
+func (c *Cache) beginWrite(n int64) engine.Statement { return beginCacheWrite(c.name, n) }
 
-func beginCache(space string, n int64) engine.Statement {
+func beginCacheWrite(space string, n int64) engine.Statement {
 	return statement(cacheCountSQL, engine.Text(space), engine.Int(n), engine.Int(math.MaxInt64))
 }
 
 func (c *Cache) markStatement(tag engine.Value) engine.Statement {
 	sql := `INSERT INTO quorate_cache_tags (space,tag,key,mark,until) VALUES (?1,?2,'',(` + c.greatestMark("''") + `),?3)
 ON CONFLICT(space,tag,key) DO UPDATE SET mark=excluded.mark, until=excluded.until`
-	return statement(sql, c.space(), tag, c.p.now(tombstone))
+	return statement(sql, c.space(), tag, c.p.now(tombstoneLife))
 }
 
 func (c *Cache) deleteTagStatements(tag string) []engine.Statement {
 	return []engine.Statement{
 		c.markStatement(stored(tag)),
-		statement(cacheBuryTaggedSQL[c.p.traits.Dialect], c.space(), stored(tag), c.p.now(tombstone), nonce()),
+		statement(cacheTombstoneTaggedSQL[c.p.traits.Dialect], c.space(), stored(tag), c.p.now(tombstoneLife), nonce()),
 		statement(cacheUntagAllSQL[c.p.traits.Dialect], c.space(), stored(tag)),
 	}
 }
@@ -208,7 +208,7 @@ func (c *Cache) greatestMark(tags string) string {
 
 // marked returns the list of a computation's tags, and the tag of Clear. tags is the number of those tags, and first
 // is the number of the parameter that holds the first tag.
-func marked(tags, first int) string {
+func tagParameters(tags, first int) string {
 	var b strings.Builder
 	b.WriteString("'" + clearedTag + "'")
 	for i := range tags {
@@ -225,15 +225,15 @@ func (c *Cache) marksStatement(tags []string) engine.Statement {
 	for _, tag := range tags {
 		args = append(args, stored(tag))
 	}
-	return engine.Statement{SQL: c.greatestMark(marked(len(tags), 2)), Args: args}
+	return engine.Statement{SQL: c.greatestMark(tagParameters(len(tags), 2)), Args: args}
 }
 
 // keepStatements stores the result of a computation that began from e, unless there is a newer fact. The second
 // statement changes a row only if the result was stored.
-func (c *Cache) keepStatements(key string, value []byte, e *entry, took, ttl time.Duration, tags []string) []engine.Statement {
+func (c *Cache) storeResultStatements(key string, value []byte, e *entry, took, ttl time.Duration, tags []string) []engine.Statement {
 	version := nonce()
 	sql := `INSERT INTO quorate_cache (space,key,value,expires,until,took,version,written)
-SELECT ?1,?2,?3,?4,?5,?6,?7,?8 WHERE (` + c.greatestMark(marked(len(tags), 11)) + `)<=?9
+SELECT ?1,?2,?3,?4,?5,?6,?7,?8 WHERE (` + c.greatestMark(tagParameters(len(tags), 11)) + `)<=?9
 ON CONFLICT(space,key) DO UPDATE SET value=excluded.value, expires=excluded.expires, until=excluded.until, took=excluded.took,
 version=excluded.version, written=excluded.written WHERE quorate_cache.version=?10`
 	args := make([]engine.Value, 0, 10+len(tags))
@@ -243,9 +243,9 @@ version=excluded.version, written=excluded.written WHERE quorate_cache.version=?
 		args = append(args, stored(tag))
 	}
 	stmts := make([]engine.Statement, 0, 3+len(tags))
-	stmts = append(stmts, c.begin(0), engine.Statement{SQL: sql, Args: args}, statement(cacheUntagSQL[c.p.traits.Dialect]+ifMine, c.space(), stored(key), version))
+	stmts = append(stmts, c.beginWrite(0), engine.Statement{SQL: sql, Args: args}, statement(cacheUntagSQL[c.p.traits.Dialect]+ifStored, c.space(), stored(key), version))
 	for _, tag := range tags {
-		stmts = append(stmts, statement(cacheTagMineSQL, c.space(), stored(key), version, stored(tag)))
+		stmts = append(stmts, statement(cacheTagIfStoredSQL, c.space(), stored(key), version, stored(tag)))
 	}
 	return stmts
 }

@@ -37,7 +37,7 @@ func (p *Provider) now(offset time.Duration) engine.Value {
 
 // judge returns the instant at which a request judges leases. Without a shared
 // clock it is 0, so that no lease looks expired.
-func (p *Provider) judge() engine.Value {
+func (p *Provider) expiryCutoff() engine.Value {
 	if p.noSharedClock {
 		return engine.Int(0)
 	}
@@ -47,7 +47,7 @@ func (p *Provider) judge() engine.Value {
 // prolonged reports whether a renewal has prolonged a lease whose deadline in the row
 // is later than the renewal asked for. Where all processes share a clock it has: the
 // deadline holds for all. Otherwise this process's clock was set back.
-func (p *Provider) prolonged(beyond int64) bool {
+func (p *Provider) isProlonged(beyond int64) bool {
 	return beyond <= 0 || p.noSharedClock || !p.traits.OwnClock
 }
 
@@ -74,7 +74,7 @@ type revision struct {
 }
 
 // never is a revision that no row has.
-var never = revision{version: -1}
+var noRevision = revision{version: -1}
 
 // watched is a revision of a row, and since when it was seen on the monotonic clock.
 type watched struct {
@@ -84,7 +84,7 @@ type watched struct {
 
 // idle notes the revision that a read has shown, and returns how long the row has been
 // seen without a change. That is less than the time since it was written.
-func (w *watched) idle(holder string, version int64) time.Duration {
+func (w *watched) unchangedFor(holder string, version int64) time.Duration {
 	if read := (revision{holder, version}); w.since.IsZero() || w.revision != read {
 		*w = watched{read, time.Now()}
 	}

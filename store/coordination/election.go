@@ -82,14 +82,14 @@ type Election struct {
 	opts     ElectionOptions
 	metadata string
 
-	mu      sync.Mutex
-	holder  string // the identity; a new one after each release
-	running bool
-	term    *term         // that this process leads; nil if it does not
-	seen    int64         // the greatest term seen
-	leader  Leader        // as last seen; zero if nobody leads
-	sitOut  time.Time     // no candidacy until then, after Resign
-	turn    chan struct{} // closed, and replaced, when the term or the leader changes
+	mu          sync.Mutex
+	holder      string // the identity; a new one after each release
+	running     bool
+	term        *term         // that this process leads; nil if it does not
+	maxTerm     int64         // the greatest term seen
+	leader      Leader        // as last seen; zero if nobody leads
+	pausedUntil time.Time     // no candidacy until then, after Resign
+	changed     chan struct{} // closed, and replaced, when the term or the leader changes
 }
 
 // Election returns a candidate for the named election. It does nothing until you call
@@ -134,7 +134,7 @@ func (p *Provider) Election(name string, o ElectionOptions) (*Election, error) {
 	if o.Metadata == nil {
 		metadata = []byte("{}")
 	}
-	e := &Election{p: p, name: name, opts: o, metadata: string(metadata), turn: make(chan struct{})}
+	e := &Election{p: p, name: name, opts: o, metadata: string(metadata), changed: make(chan struct{})}
 	e.newHolder()
 	return e, nil
 }
@@ -177,7 +177,7 @@ func (e *Election) Term() (Term, bool) {
 // [WithoutSharedClock], it returns the last leader that has not resigned, even if that process has
 // died. Any error is an [*Error] that wraps the engine's error.
 func (e *Election) Leader(ctx context.Context) (Leader, bool, error) {
-	r, err := e.look(ctx)
+	r, err := e.readRow(ctx)
 	if err != nil || !e.live(r) {
 		return Leader{}, false, err
 	}
@@ -199,7 +199,7 @@ func (e *Election) Resign(ctx context.Context) error {
 		e.mu.Unlock()
 		return &Error{"resign from election", e.name, ErrNotHeld}
 	}
-	e.sitOut = time.Now().Add(2 * e.opts.RetryInterval)
+	e.pausedUntil = time.Now().Add(2 * e.opts.RetryInterval)
 	e.endTerm(t, errResigned)
 	holder := e.newHolder()
 	e.mu.Unlock()
@@ -214,7 +214,7 @@ var errResigned = fmt.Errorf("resigned: %w", context.Canceled)
 // one had worked.
 func (e *Election) release(ctx context.Context, holder string, term int64) error {
 	ok, unclear := false, false
-	err := persist(ctx, 2*e.p.limit, func(ctx context.Context) (err error) {
+	err := resendUntilDefinite(ctx, 2*e.p.limit, func(ctx context.Context) (err error) {
 		ok, err = e.vacate(ctx, holder, term)
 		unclear = unclear || err != nil && engine.OutcomeOf(err) != engine.NotApplied
 		return err
@@ -223,14 +223,14 @@ func (e *Election) release(ctx context.Context, holder string, term int64) error
 		return err
 	}
 	if unclear {
-		r, err := e.look(ctx)
+		r, err := e.readRow(ctx)
 		switch {
 		case err != nil:
-			return doubtful(err)
+			return asUnknownOutcome(err)
 		case r.isResignedBy(holder, term):
 			return nil
 		case r.Holder != holder:
-			return &Error{"resign from election", e.name, &engine.Error{Op: "exec", Outcome: engine.Unknown, Err: errUntold}}
+			return &Error{"resign from election", e.name, &engine.Error{Op: "exec", Outcome: engine.Unknown, Err: errOutcomeOverwritten}}
 		}
 	}
 	return &Error{"resign from election", e.name, ErrLost}

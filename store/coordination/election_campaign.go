@@ -15,16 +15,16 @@ import (
 // term is a leadership of this process.
 type term struct {
 	Term
-	ctx   context.Context
-	end   context.CancelCauseFunc
-	asked time.Time   // before the last successful renewal was sent
-	fuse  *time.Timer // ends the term at the renew deadline
+	ctx    context.Context
+	end    context.CancelCauseFunc
+	sent   time.Time   // before the last successful renewal was sent
+	expiry *time.Timer // ends the term at the renew deadline
 }
 
 // current returns the term that this process leads, or nil. It ends one whose time has
 // passed. The lock is held.
 func (e *Election) current() *term {
-	if e.term != nil && e.over(e.term) {
+	if e.term != nil && e.isExpired(e.term) {
 		e.endTerm(e.term, ErrLost)
 	}
 	return e.term
@@ -33,9 +33,9 @@ func (e *Election) current() *term {
 // over reports whether the term's time has passed. With a shared clock the lease ends by
 // the time of day, which goes on while a machine is suspended; the monotonic clock does
 // not. So whichever says so first counts.
-func (e *Election) over(t *term) bool {
+func (e *Election) isExpired(t *term) bool {
 	now, d := time.Now(), e.opts.RenewDeadline
-	return now.Sub(t.asked) >= d || !e.p.noSharedClock && now.Round(0).Sub(t.asked.Round(0)) >= d
+	return now.Sub(t.sent) >= d || !e.p.noSharedClock && now.Round(0).Sub(t.sent.Round(0)) >= d
 }
 
 // Campaign takes part in the election until ctx ends. It tries to become the leader, renews the
@@ -104,7 +104,7 @@ func (e *Election) Lead(ctx context.Context, fn func(ctx context.Context, t Term
 	}()
 	for {
 		e.mu.Lock()
-		t, turn := e.term, e.turn
+		t, changed := e.term, e.changed
 		e.mu.Unlock()
 		if t != nil && ctx.Err() == nil {
 			if done, err := leadTerm(ctx, t, fn); done {
@@ -113,7 +113,7 @@ func (e *Election) Lead(ctx context.Context, fn func(ctx context.Context, t Term
 			continue
 		}
 		select {
-		case <-turn:
+		case <-changed:
 		case err := <-ended:
 			return err
 		case <-ctx.Done():
@@ -138,7 +138,7 @@ func (e *Election) campaign(ctx, values context.Context) error {
 	if e.opts.OnChange != nil {
 		var reporter sync.WaitGroup
 		quit := make(chan struct{})
-		reporter.Go(func() { e.report(quit) })
+		reporter.Go(func() { e.reportChanges(quit) })
 		defer reporter.Wait()
 		defer close(quit)
 	}
@@ -154,7 +154,7 @@ func (e *Election) campaign(ctx, values context.Context) error {
 		case errors.Is(err, ErrClosed), cannotLead:
 			return err
 		}
-		c.note(err)
+		c.logResult(err)
 		if !retry.Sleep(ctx, wait) {
 			return context.Cause(ctx)
 		}
@@ -164,30 +164,30 @@ func (e *Election) campaign(ctx, values context.Context) error {
 // candidate is the state of one campaign.
 type candidate struct {
 	*Election
-	values   context.Context
-	informed bool    // it looks before it stands; at first nobody is likely to lead
-	unclear  bool    // a candidacy whose answer was lost may have been won
-	seenRow  watched // the leader's row
+	values       context.Context
+	readsFirst   bool    // it looks before it stands; at first nobody is likely to lead
+	mayHoldLease bool    // a candidacy whose answer was lost may have been won
+	seenRow      watched // the leader's row
 
-	failing time.Time // when errors began
-	logged  time.Time
+	failingSince time.Time // when errors began
+	lastLogged   time.Time
 }
 
 // logEvery is how often something that goes on failing is logged.
 const logEvery = 30 * time.Second
 
-func (c *candidate) note(err error) {
+func (c *candidate) logResult(err error) {
 	now := time.Now()
 	switch {
-	case err == nil && !c.failing.IsZero():
-		c.p.log.Info("coordination: the database answers again", "election", c.name, "after", now.Sub(c.failing))
-		c.failing = time.Time{}
+	case err == nil && !c.failingSince.IsZero():
+		c.p.log.Info("coordination: the database answers again", "election", c.name, "after", now.Sub(c.failingSince))
+		c.failingSince = time.Time{}
 	case err == nil:
-	case c.failing.IsZero() || now.Sub(c.logged) >= logEvery:
-		if c.failing.IsZero() {
-			c.failing = now
+	case c.failingSince.IsZero() || now.Sub(c.lastLogged) >= logEvery:
+		if c.failingSince.IsZero() {
+			c.failingSince = now
 		}
-		c.logged = now
+		c.lastLogged = now
 		c.p.log.Warn("coordination: an attempt to lead or renew failed", "election", c.name, "error", err)
 	}
 }
@@ -197,8 +197,8 @@ func (c *candidate) note(err error) {
 func (c *candidate) attempt(ctx context.Context) (time.Duration, error) {
 	next := c.p.nextTick(c.opts.RetryInterval)
 	c.mu.Lock()
-	t, seen, holder := c.current(), c.seen, c.holder
-	rest := time.Until(c.sitOut)
+	t, maxTerm, holder := c.current(), c.maxTerm, c.holder
+	rest := time.Until(c.pausedUntil)
 	c.mu.Unlock()
 	if t == nil && rest > 0 {
 		return rest, nil
@@ -207,27 +207,27 @@ func (c *candidate) attempt(ctx context.Context) (time.Duration, error) {
 	// deadline.
 	ctx, cancel := context.WithTimeout(ctx, c.opts.RenewDeadline/3)
 	defer cancel()
-	if t == nil && c.informed {
-		r, err := c.look(ctx)
+	if t == nil && c.readsFirst {
+		r, err := c.readRow(ctx)
 		if err != nil {
 			return next, err
 		}
-		if unchanged, wait, worth := c.judge(r, holder); !worth {
-			c.saw(r)
+		if unchanged, wait, isAvailable := c.assessRow(r, holder); !isAvailable {
+			c.recordLeader(r)
 			return min(next, wait), nil
-		} else if err := c.stand(ctx, holder, nil, seen, unchanged); err == nil && c.leads() {
+		} else if err := c.claimTerm(ctx, holder, nil, maxTerm, unchanged); err == nil && c.leads() {
 			return next, nil
 		} else if err != nil {
 			return next, err
 		}
-	} else if err := c.stand(ctx, holder, t, seen, never); err != nil || c.leads() {
+	} else if err := c.claimTerm(ctx, holder, t, maxTerm, noRevision); err != nil || c.leads() {
 		return next, err
 	}
-	r, err := c.look(ctx)
+	r, err := c.readRow(ctx)
 	if err != nil {
 		return next, err
 	}
-	c.informed = true
+	c.readsFirst = true
 	if r.Holder == holder && r.expires != 0 {
 		// It won a term that it could not believe in. It gives the lease back, so that anybody can lead.
 		c.mu.Lock()
@@ -236,8 +236,8 @@ func (c *candidate) attempt(ctx context.Context) (time.Duration, error) {
 		_, err := c.vacate(ctx, holder, 0)
 		return next, err
 	}
-	_, wait, _ := c.judge(r, holder)
-	c.saw(r)
+	_, wait, _ := c.assessRow(r, holder)
+	c.recordLeader(r)
 	return min(next, wait), nil
 }
 
@@ -255,18 +255,18 @@ func (p *Provider) nextTick(d time.Duration) time.Duration {
 
 // stand sends a candidacy, or the renewal of t, and enters or prolongs the term
 // that was won.
-func (c *candidate) stand(ctx context.Context, holder string, t *term, seen int64, unchanged revision) error {
+func (c *candidate) claimTerm(ctx context.Context, holder string, t *term, maxTerm int64, unchanged revision) error {
 	held := int64(0)
 	if t != nil {
 		held = t.Number
 	}
-	asked := time.Now()
-	r, err := c.Election.stand(ctx, holder, held, seen, unchanged)
+	sent := time.Now()
+	r, err := c.Election.acquireOrRenew(ctx, holder, held, maxTerm, unchanged)
 	if err != nil {
-		c.unclear = c.unclear || engine.OutcomeOf(err) != engine.NotApplied
+		c.mayHoldLease = c.mayHoldLease || engine.OutcomeOf(err) != engine.NotApplied
 		// If requests arrive and answers do not, a candidate must not keep a lease
 		// of which it does not know: from now on it looks first.
-		c.informed = true
+		c.readsFirst = true
 		return err
 	}
 	c.mu.Lock()
@@ -280,17 +280,17 @@ func (c *candidate) stand(ctx context.Context, holder string, t *term, seen int6
 		}
 		return nil
 	}
-	c.seen = max(c.seen, r.Term)
-	fresh := &term{Term: Term{Number: r.Term, Transitions: r.Transitions, Acquired: r.Acquired}, asked: asked}
-	if c.over(fresh) || !c.p.prolonged(int64((r.remaining-c.opts.Lease)/time.Microsecond)) {
+	c.maxTerm = max(c.maxTerm, r.Term)
+	fresh := &term{Term: Term{Number: r.Term, Transitions: r.Transitions, Acquired: r.Acquired}, sent: sent}
+	if c.isExpired(fresh) || !c.p.isProlonged(int64((r.remaining-c.opts.Lease)/time.Microsecond)) {
 		// The answer came too late to believe in it, or the lease ends sooner than asked.
-		c.unclear = true
+		c.mayHoldLease = true
 		return nil
 	}
 	if t != nil && r.Term == t.Number {
 		if c.term == t {
-			t.asked = asked
-			t.fuse.Reset(c.left(t))
+			t.sent = sent
+			t.expiry.Reset(c.timeLeft(t))
 			c.leader = r.Leader
 		}
 		return nil
@@ -298,45 +298,45 @@ func (c *candidate) stand(ctx context.Context, holder string, t *term, seen int6
 	if t != nil {
 		c.endTerm(t, ErrLost) // the row was deleted
 	}
-	c.unclear = false
+	c.mayHoldLease = false
 	fresh.ctx, fresh.end = context.WithCancelCause(c.values)
-	fresh.fuse = time.AfterFunc(c.left(fresh), func() { c.burn(fresh) })
+	fresh.expiry = time.AfterFunc(c.timeLeft(fresh), func() { c.endIfExpired(fresh) })
 	c.term, c.leader = fresh, r.Leader
-	c.changed()
+	c.notifyChange()
 	return nil
 }
 
 // burn ends the term at its deadline, unless it was prolonged just then.
-func (e *Election) burn(t *term) {
+func (e *Election) endIfExpired(t *term) {
 	e.mu.Lock()
 	defer e.mu.Unlock()
 	switch {
-	case e.over(t):
+	case e.isExpired(t):
 		e.endTerm(t, ErrLost)
 	case e.term == t:
-		t.fuse.Reset(e.left(t))
+		t.expiry.Reset(e.timeLeft(t))
 	}
 }
 
 // left is how long the term lasts unless it is renewed.
-func (e *Election) left(t *term) time.Duration {
-	return time.Until(t.asked.Add(e.opts.RenewDeadline))
+func (e *Election) timeLeft(t *term) time.Duration {
+	return time.Until(t.sent.Add(e.opts.RenewDeadline))
 }
 
 // endTerm ends the term, if it has not ended. The lock is held.
 func (e *Election) endTerm(t *term, cause error) {
-	t.fuse.Stop()
+	t.expiry.Stop()
 	t.end(cause)
 	if e.term == t {
 		e.term, e.leader = nil, Leader{}
-		e.changed()
+		e.notifyChange()
 	}
 }
 
 // changed wakes those who wait for a change. The lock is held.
-func (e *Election) changed() {
-	close(e.turn)
-	e.turn = make(chan struct{})
+func (e *Election) notifyChange() {
+	close(e.changed)
+	e.changed = make(chan struct{})
 }
 
 func (e *Election) leads() bool {
@@ -348,13 +348,13 @@ func (e *Election) leads() bool {
 // judge says whether a row, just read, is worth standing for: nobody's lease lives. If
 // the leader is dead although its lease has not ended, unchanged is the revision at which it
 // was seen, else never. Otherwise wait is how long the row is surely not worth it.
-func (c *candidate) judge(r *electionRow, holder string) (unchanged revision, wait time.Duration, worth bool) {
+func (c *candidate) assessRow(r *electionRow, holder string) (unchanged revision, wait time.Duration, isAvailable bool) {
 	if r.Holder == "" || r.expires == 0 || r.Holder == holder {
-		return never, 0, true
+		return noRevision, 0, true
 	}
-	wait = r.Lease - c.seenRow.idle(r.Holder, r.version)
+	wait = r.Lease - c.seenRow.unchangedFor(r.Holder, r.version)
 	if !c.p.noSharedClock && r.remaining <= 0 {
-		return never, 0, true
+		return noRevision, 0, true
 	}
 	if wait <= 0 || dead(r.Holder) {
 		return c.seenRow.revision, 0, true
@@ -362,14 +362,14 @@ func (c *candidate) judge(r *electionRow, holder string) (unchanged revision, wa
 	if !c.p.noSharedClock {
 		wait = min(wait, r.remaining)
 	}
-	return never, wait + jittered(c.opts.RetryInterval, jitter)/8, false // not all at once
+	return noRevision, wait + jittered(c.opts.RetryInterval, jitter)/8, false // not all at once
 }
 
 // saw notes who leads.
-func (e *Election) saw(r *electionRow) {
+func (e *Election) recordLeader(r *electionRow) {
 	e.mu.Lock()
 	defer e.mu.Unlock()
-	e.seen = max(e.seen, r.Term)
+	e.maxTerm = max(e.maxTerm, r.Term)
 	if e.term != nil {
 		return
 	}
@@ -380,7 +380,7 @@ func (e *Election) saw(r *electionRow) {
 	was := e.leader
 	e.leader = l
 	if was.Holder != l.Holder || was.Term != l.Term {
-		e.changed()
+		e.notifyChange()
 	}
 }
 
@@ -393,13 +393,13 @@ func (c *candidate) stop() {
 		c.endTerm(t, errResigned)
 	}
 	c.leader = Leader{}
-	if t == nil && !c.unclear {
+	if t == nil && !c.mayHoldLease {
 		c.mu.Unlock()
 		return
 	}
 	holder := c.newHolder()
 	c.mu.Unlock()
-	if c.unclear {
+	if c.mayHoldLease {
 		number = 0 // whichever term the lost answer was about
 	}
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(c.values), c.opts.RenewDeadline/2)
@@ -410,11 +410,11 @@ func (c *candidate) stop() {
 }
 
 // report calls OnChange for what has changed since it was called last.
-func (e *Election) report(quit <-chan struct{}) {
+func (e *Election) reportChanges(quit <-chan struct{}) {
 	var last Change
 	for ending := false; ; {
 		e.mu.Lock()
-		now, turn := Change{Leading: e.term != nil, Leader: e.leader}, e.turn
+		now, changed := Change{Leading: e.term != nil, Leader: e.leader}, e.changed
 		e.mu.Unlock()
 		if now.Leading != last.Leading || now.Leader.Holder != last.Leader.Holder || now.Leader.Term != last.Leader.Term {
 			e.opts.OnChange(now)
@@ -424,7 +424,7 @@ func (e *Election) report(quit <-chan struct{}) {
 			return
 		}
 		select {
-		case <-turn:
+		case <-changed:
 		case <-quit:
 			ending = true
 		}

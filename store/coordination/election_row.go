@@ -27,7 +27,7 @@ import (
 // the caller has seen, in case the row was deleted. A new term is at least ?4: see lock_sql.go.
 //
 // The parser of rqlite 8.23 needs the quotes, because it takes ".e" for the beginning of a number.
-const standSQL = `INSERT INTO quorate_elections (name,holder,lease,acquired,renewed,expires,transitions,term,version,metadata)
+const acquireOrRenewSQL = `INSERT INTO quorate_elections (name,holder,lease,acquired,renewed,expires,transitions,term,version,metadata)
 VALUES (?1,?2,?3,?4,?4,?5,0,CASE WHEN ?6<?4 THEN ?4 ELSE ?6+1 END,1,?7)
 ON CONFLICT(name) DO UPDATE SET
  acquired=CASE WHEN quorate_elections.holder=?2 AND quorate_elections.term=?9 THEN quorate_elections.acquired ELSE excluded.acquired END,
@@ -85,11 +85,11 @@ func (e *Election) live(r *electionRow) bool {
 
 // stand sends the one statement. The row is nil if another leads, or if held has
 // ended.
-func (e *Election) stand(ctx context.Context, holder string, held, seen int64, unchanged revision) (*electionRow, error) {
+func (e *Election) acquireOrRenew(ctx context.Context, holder string, held, maxTerm int64, unchanged revision) (*electionRow, error) {
 	o := &e.opts
-	res, err := e.p.do(ctx, "campaign in election", e.name, engine.Statement{SQL: standSQL, Returning: true, Args: []engine.Value{
-		engine.Text(e.name), engine.Text(holder), engine.Int(micros(o.Lease)), e.p.now(0), e.p.now(o.Lease), engine.Int(seen),
-		engine.Text(e.metadata), e.p.judge(), engine.Int(held), engine.Int(unchanged.version), engine.Text(unchanged.holder),
+	res, err := e.p.do(ctx, "campaign in election", e.name, engine.Statement{SQL: acquireOrRenewSQL, Returning: true, Args: []engine.Value{
+		engine.Text(e.name), engine.Text(holder), engine.Int(micros(o.Lease)), e.p.now(0), e.p.now(o.Lease), engine.Int(maxTerm),
+		engine.Text(e.metadata), e.p.expiryCutoff(), engine.Int(held), engine.Int(unchanged.version), engine.Text(unchanged.holder),
 	}})
 	if err != nil || res[0].Len() == 0 {
 		return nil, err
@@ -98,7 +98,7 @@ func (e *Election) stand(ctx context.Context, holder string, held, seen int64, u
 }
 
 // look reads the row; the zero row stands for none.
-func (e *Election) look(ctx context.Context) (*electionRow, error) {
+func (e *Election) readRow(ctx context.Context) (*electionRow, error) {
 	res, err := e.p.read(ctx, "look at election", e.name, engine.Statement{SQL: leaderSQL, Args: []engine.Value{engine.Text(e.name), e.p.now(0)}})
 	if err != nil {
 		return nil, err

@@ -20,7 +20,7 @@ func (f *fixture) election(p *Provider, o ElectionOptions) *Election {
 // stands sends a candidacy and returns the row, or nil if it was refused.
 func (f *fixture) stands(e *Election, held int64) *electionRow {
 	f.Helper()
-	r, err := e.stand(f.ctx, e.Holder(), held, 0, never)
+	r, err := e.acquireOrRenew(f.ctx, e.Holder(), held, 0, noRevision)
 	if err != nil {
 		f.Fatal(err)
 	}
@@ -29,7 +29,7 @@ func (f *fixture) stands(e *Election, held int64) *electionRow {
 
 func (f *fixture) looks(e *Election) *electionRow {
 	f.Helper()
-	r, err := e.look(f.ctx)
+	r, err := e.readRow(f.ctx)
 	if err != nil {
 		f.Fatal(err)
 	}
@@ -167,8 +167,8 @@ func TestLateRequestsOfALeaderDoNoHarm(t *testing.T) {
 		after(500 * time.Millisecond)
 		r := f.stands(a, first)
 		// A renewal from before, sent through the network for half a second.
-		late := statement(standSQL, engine.Text(a.name), engine.Text(a.Holder()), engine.Int(1_000_000), engine.Int(sent), engine.Int(sent+1_000_000),
-			engine.Int(0), engine.Text("{}"), f.p.judge(), engine.Int(first), engine.Int(never.version), engine.Text(never.holder))
+		late := statement(acquireOrRenewSQL, engine.Text(a.name), engine.Text(a.Holder()), engine.Int(1_000_000), engine.Int(sent), engine.Int(sent+1_000_000),
+			engine.Int(0), engine.Text("{}"), f.p.expiryCutoff(), engine.Int(first), engine.Int(noRevision.version), engine.Text(noRevision.holder))
 		late.Returning = true
 		if _, err := f.tap.Exec(f.ctx, []engine.Statement{late}); err != nil {
 			f.Fatal(err)

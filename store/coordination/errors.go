@@ -77,26 +77,26 @@ func unsent(err error) error {
 
 // doubtful returns the failure of a request that was sent before without an answer: then the
 // outcome is unknown, whatever the last attempt met.
-func doubtful(err error) error {
+func asUnknownOutcome(err error) error {
 	if engine.OutcomeOf(err) != engine.NotApplied {
 		return err
 	}
 	if e, ok := err.(*Error); ok {
-		return &Error{e.Op, e.Name, doubtful(e.Err)}
+		return &Error{e.Op, e.Name, asUnknownOutcome(e.Err)}
 	}
-	said := &engine.Error{Op: "exec", Outcome: engine.Unknown, Err: err}
+	unknown := &engine.Error{Op: "exec", Outcome: engine.Unknown, Err: err}
 	if e, ok := errors.AsType[*engine.Error](err); ok {
-		said.Op, said.Reason, said.Err = e.Op, e.Reason, e.Err
+		unknown.Op, unknown.Reason, unknown.Err = e.Op, e.Reason, e.Err
 	}
-	if errors.Is(said.Err, engine.ErrNotApplied) {
-		said.Err = errors.New(said.Err.Error())
+	if errors.Is(unknown.Err, engine.ErrNotApplied) {
+		unknown.Err = errors.New(unknown.Err.Error())
 	}
-	return said
+	return unknown
 }
 
 // passing reports whether the same request may succeed later: the database is
 // unavailable for now, or the outcome is unknown.
-func passing(err error) bool {
+func isTransient(err error) bool {
 	if err == nil || errors.Is(err, ErrClosed) || errors.Is(err, failure.ErrRowsMissing) {
 		return false
 	}

@@ -19,12 +19,12 @@ const (
 )
 
 // leaving is why a lease is given back before it ends.
-type leaving uint8
+type releaseReason uint8
 
 const (
-	released leaving = iota // the holder has finished
-	unused                  // no holder ever knew of it
-	lapsed                  // the holder had already taken it for lost
+	released releaseReason = iota // the holder has finished
+	unused                        // no holder ever knew of it
+	lapsed                        // the holder had already taken it for lost
 )
 
 // hold is what a holder knows about its lease. Once it is over it stays over: a
@@ -41,21 +41,21 @@ type hold struct {
 	renewal func() engine.Statement
 	// vacating returns the list that gives the lease back. Its last statement changes a
 	// row if the lease was still held.
-	vacating func(why leaving) []engine.Statement
+	releaseStatements func(why releaseReason) []engine.Statement
 	// vacated reads whether the lease was released in time.
-	vacated func(ctx context.Context) (bool, error)
+	wasReleased func(ctx context.Context) (bool, error)
 	// freed is called once, when it is over.
-	freed func()
+	onEnd func()
 
 	ctx    context.Context
 	cancel context.CancelCauseFunc
 
-	mu      sync.Mutex
-	until   time.Time
-	timer   *time.Timer
-	over    error // why it is over, or nil; set only when ctx has ended and freed was called
-	leaving bool  // a release began: it is no longer certain, but not over
-	unclear bool  // a release was sent and not answered
+	mu             sync.Mutex
+	until          time.Time
+	timer          *time.Timer
+	endCause       error // why it is over, or nil; set only when ctx has ended and freed was called
+	isReleasing    bool  // a release began: it is no longer certain, but not over
+	releaseUnknown bool  // a release was sent and not answered
 
 	isGivenUp atomic.Bool // it is over, or Release has returned; its value may acquire again
 
@@ -86,7 +86,7 @@ func (h *hold) start(sent time.Time) (bool, error) {
 func (h *hold) tick() {
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	if left := time.Until(h.until); h.over == nil && left > 0 {
+	if left := time.Until(h.until); h.endCause == nil && left > 0 {
 		h.timer.Reset(left)
 		return
 	}
@@ -101,20 +101,20 @@ func (h *hold) end(why error) {
 
 // endLocked makes it over, unless it is. After that it may be acquired again.
 func (h *hold) endLocked(why error) {
-	if h.over != nil {
+	if h.endCause != nil {
 		return
 	}
 	h.timer.Stop()
-	if h.p.keepNoMore(h) && why == ErrLost {
+	if h.p.stopKeepAlive(h) && why == ErrLost {
 		h.p.lost.Add(1)
 		if !isSlot(h.name) { // those are lost together, and told once
 			h.p.log.Warn("coordination: a lease is lost", "kind", h.kind, "name", h.name)
 		}
 	}
 	h.isGivenUp.Store(true)
-	h.freed()
+	h.onEnd()
 	h.cancel(why)
-	h.over = why
+	h.endCause = why
 }
 
 // extend notes that the lease was renewed by a request made at the moment sent. It
@@ -125,10 +125,10 @@ func (h *hold) extend(sent time.Time) bool {
 	if !time.Now().Before(h.until) {
 		h.endLocked(ErrLost)
 	}
-	if until := sent.Add(h.lease); h.over == nil && until.After(h.until) {
+	if until := sent.Add(h.lease); h.endCause == nil && until.After(h.until) {
 		h.until = until
 	}
-	return h.over == nil
+	return h.endCause == nil
 }
 
 // state returns nil while it is certain that the lease is held.
@@ -138,16 +138,16 @@ func (h *hold) state() error {
 	if !time.Now().Before(h.until) {
 		h.endLocked(ErrLost) // the timer is about to
 	}
-	if h.over == nil && h.leaving {
+	if h.endCause == nil && h.isReleasing {
 		return ErrNotHeld
 	}
-	return h.over
+	return h.endCause
 }
 
 func (h *hold) isOver() bool {
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	return h.over != nil
+	return h.endCause != nil
 }
 
 func (h *hold) fail(op string, err error) error {
@@ -188,7 +188,7 @@ func (h *hold) Renew(ctx context.Context) error {
 	sent := time.Now()
 	res, err := h.p.submit(ctx, "", h.order(), []engine.Statement{h.renewal()})
 	if err == nil {
-		err = h.renewed(sent, renewals(&res[0]))
+		err = h.applyRenewal(sent, parseRenewals(&res[0]))
 	}
 	if err != nil {
 		return h.fail("renew", err)
@@ -206,7 +206,7 @@ func (h *hold) order() string {
 
 // renewals returns what renewal statements have returned: by token, how much later
 // than asked for the lease ends.
-func renewals(res *engine.Result) map[string]int64 {
+func parseRenewals(res *engine.Result) map[string]int64 {
 	m := make(map[string]int64, res.Len())
 	for i := range res.Len() {
 		row := res.Fields(i, 2)
@@ -217,17 +217,17 @@ func renewals(res *engine.Result) map[string]int64 {
 }
 
 // renewed takes the answer to a renewal that was sent at the moment sent.
-func (h *hold) renewed(sent time.Time, of map[string]int64) error {
-	beyond, found := of[h.token]
+func (h *hold) applyRenewal(sent time.Time, renewed map[string]int64) error {
+	beyond, found := renewed[h.token]
 	if !found {
 		h.mu.Lock()
-		if !h.leaving { // otherwise the release explains it
+		if !h.isReleasing { // otherwise the release explains it
 			h.endLocked(ErrLost)
 		}
 		h.mu.Unlock()
 		return h.state()
 	}
-	if !h.p.prolonged(beyond) {
+	if !h.p.isProlonged(beyond) {
 		return nil
 	}
 	return h.prolong(sent)
@@ -258,7 +258,7 @@ func (h *hold) prolong(sent time.Time) error {
 // Whatever Release returns, you can acquire the lock again through the same value. It is also safe
 // to call Release again.
 func (h *hold) Release(ctx context.Context) error {
-	if err := h.beginLeaving(); err != nil {
+	if err := h.beginRelease(); err != nil {
 		return h.fail("release", err)
 	}
 	isFirst := !h.isGivenUp.Load()
@@ -266,13 +266,13 @@ func (h *hold) Release(ctx context.Context) error {
 	answer := make(chan error, 1)
 	isOpen := h.p.spawn(func(ctx context.Context) {
 		err := h.vacate(ctx)
-		if h.isOver() || !passing(err) {
+		if h.isOver() || !isTransient(err) {
 			answer <- err
 			return
 		}
-		answer <- doubtful(err)
+		answer <- asUnknownOutcome(err)
 		if isFirst {
-			_ = h.p.outlast(err, h.Until(), func() error { // the caller has been told
+			_ = h.p.retryDuringOutage(err, h.Until(), func() error { // the caller has been told
 				if h.isOver() {
 					return nil
 				}
@@ -300,74 +300,74 @@ func (h *hold) Release(ctx context.Context) error {
 }
 
 // beginLeaving ends the hold for its holder, and stops its renewals. If the hold is already over, it returns why.
-func (h *hold) beginLeaving() error {
+func (h *hold) beginRelease() error {
 	h.mu.Lock()
-	if h.over != nil {
+	if h.endCause != nil {
 		defer h.mu.Unlock()
-		return h.over
+		return h.endCause
 	}
-	h.leaving = true
+	h.isReleasing = true
 	h.mu.Unlock()
 	h.cancel(ErrNotHeld)
-	h.p.keepNoMore(h)
+	h.p.stopKeepAlive(h)
 	return nil
 }
 
 // vacate sends the release, and finds out what became of it.
 func (h *hold) vacate(ctx context.Context) error {
 	done := false
-	err := persist(ctx, h.p.limit, func(ctx context.Context) error {
-		res, err := h.p.writes.do(ctx, "", h.order(), h.vacating(released))
+	err := resendUntilDefinite(ctx, h.p.limit, func(ctx context.Context) error {
+		res, err := h.p.writes.do(ctx, "", h.order(), h.releaseStatements(released))
 		if err == nil {
 			done = res[len(res)-1].RowsAffected > 0
 		} else if engine.OutcomeOf(err) != engine.NotApplied {
 			h.mu.Lock()
-			h.unclear = true
+			h.releaseUnknown = true
 			h.mu.Unlock()
 		}
 		return err
 	})
 	if err == nil && !done {
 		// An earlier request may have done it, ours or one that a node repeated.
-		done, err = h.vacated(ctx)
+		done, err = h.wasReleased(ctx)
 	}
 	switch {
 	case err == nil && done:
 		h.end(ErrNotHeld)
 		return nil
-	case err == nil, err == errUntold && !h.isUnclear():
+	case err == nil, err == errOutcomeOverwritten && !h.isReleaseUnknown():
 		h.end(ErrLost)
 		return ErrLost
-	case err == errUntold:
+	case err == errOutcomeOverwritten:
 		h.end(ErrNotHeld)
 		return &engine.Error{Op: "exec", Outcome: engine.Unknown, Err: err}
-	case h.isUnclear():
-		return doubtful(err)
+	case h.isReleaseUnknown():
+		return asUnknownOutcome(err)
 	}
 	return err
 }
 
-func (h *hold) isUnclear() bool {
+func (h *hold) isReleaseUnknown() bool {
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	return h.unclear
+	return h.releaseUnknown
 }
 
 // errUntold: too much has happened since to know.
-var errUntold = errors.New("other processes have held the lease since, so its row no longer shows the outcome")
+var errOutcomeOverwritten = errors.New("other processes have held the lease since, so its row no longer shows the outcome")
 
 // abandon gives back in the background what is not used. It goes behind the
 // request that may still acquire it.
-func (h *hold) abandon(why leaving) {
+func (h *hold) abandon(why releaseReason) {
 	h.p.spawn(func(ctx context.Context) {
-		giveBack := func() error {
-			return persist(ctx, 2*h.p.limit, func(ctx context.Context) error {
-				_, err := h.p.writes.do(ctx, h.token, h.order(), h.vacating(why))
+		release := func() error {
+			return resendUntilDefinite(ctx, 2*h.p.limit, func(ctx context.Context) error {
+				_, err := h.p.writes.do(ctx, h.token, h.order(), h.releaseStatements(why))
 				return err
 			})
 		}
 		end := time.Now().Add(h.lease)
-		if err := h.p.outlast(giveBack(), end, giveBack); err != nil {
+		if err := h.p.retryDuringOutage(release(), end, release); err != nil {
 			h.p.log.Warn("coordination: failed to release an unused lease; other processes must wait for it to expire", "kind", h.kind, "name", h.name, "error", err)
 		}
 	})

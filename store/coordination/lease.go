@@ -92,7 +92,7 @@ func checkLease(name, holder string) error {
 // or decide returns nothing.
 func (p *Provider) changeLease(ctx context.Context, op, name string, decide func(leaseRow) []engine.Statement) (changed bool, err error) {
 	wrote := false
-	err = persist(ctx, p.limit, func(ctx context.Context) error {
+	err = resendUntilDefinite(ctx, p.limit, func(ctx context.Context) error {
 		for !changed {
 			row, err := p.readLease(ctx, op, name)
 			if err != nil {
@@ -114,7 +114,7 @@ func (p *Provider) changeLease(ctx context.Context, op, name string, decide func
 		return nil
 	})
 	if err != nil && wrote {
-		err = doubtful(err) // a node may have run the write twice and answered for the second
+		err = asUnknownOutcome(err) // a node may have run the write twice and answered for the second
 	}
 	return changed, err
 }
@@ -128,8 +128,8 @@ type leaseRow struct {
 }
 
 func (p *Provider) readLease(ctx context.Context, op, name string) (leaseRow, error) {
-	row := leaseRow{version: never.version}
-	res, err := p.read(ctx, op, name, statement(leaseReadSQL, engine.Text(name), p.judge()))
+	row := leaseRow{version: noRevision.version}
+	res, err := p.read(ctx, op, name, statement(leaseReadSQL, engine.Text(name), p.expiryCutoff()))
 	if err != nil || res[0].Len() == 0 {
 		return row, err
 	}

@@ -40,7 +40,7 @@ func TestLeasesThatNobodyReleasesLeaveNoRows(t *testing.T) {
 				acquire(fmt.Sprint("job/", i), time.Minute)
 			}
 			acquire("live", 24*time.Hour)
-			_, err := f.p.do(f.ctx, "prepare", "", statement(raiseEpochSQL), f.p.lockAcquire("fenced", "token", time.Minute, never))
+			_, err := f.p.do(f.ctx, "prepare", "", statement(raiseEpochSQL), f.p.lockAcquire("fenced", "token", time.Minute, noRevision))
 			f.ok(err)
 			after(3 * time.Hour)
 			if n := f.count("quorate_locks"); int(n) != rows {

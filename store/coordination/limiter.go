@@ -143,7 +143,7 @@ func (l *Limiter) Allow(ctx context.Context, key string, cost int64) (Decision, 
 	c := charge{l.name, key, l.unit * cost, l.capacity}
 	times := func(n int) []engine.Statement { return []engine.Statement{l.p.charging(c, int64(n))} }
 	// The name puts the charges of a request in order, as locking rows demands.
-	a := l.p.ask(ctx, l.p.bulkWrites, "charge limiter", l.name+"/"+key, payload{stmts: times(1), identity: c, times: times})
+	a := l.p.doOn(ctx, l.p.bulkWrites, "charge limiter", l.name+"/"+key, payload{stmts: times(1), identity: c, times: times})
 	if a.err != nil {
 		return Decision{}, a.err
 	}

@@ -70,8 +70,8 @@ func TestCO04_ClocksThatDiffer(t *testing.T) {
 				t.Error("lost because a clock was set")
 			}
 			// It dies: nobody renews any longer.
-			f.p.keepNoMore(&h.hold)
-			h.p.keepNoMore(&h.hold)
+			f.p.stopKeepAlive(&h.hold)
+			h.p.stopKeepAlive(&h.hold)
 			died := time.Now()
 			got, err := f.lockOf(rival, "job", LockOptions{Lease: lease}).Acquire(f.ctx)
 			if err != nil {

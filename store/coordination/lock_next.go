@@ -18,17 +18,17 @@ const (
 	hasNextOther = hasNext + ` AND NOT (released` + isNext + `)`
 
 	becomeNextSQL = `UPDATE quorate_locks SET released='>'||released||' '||?2 WHERE name=?1 AND deadline_us>0 AND token<>?2 AND NOT (` + hasNext + `)`
-	stepBackSQL   = `UPDATE quorate_locks SET released=substr(released,2,length(released)-length(?2)-2) WHERE name=?1 AND released` + isNext
+	clearNextSQL  = `UPDATE quorate_locks SET released=substr(released,2,length(released)-length(?2)-2) WHERE name=?1 AND released` + isNext
 	declineSQL    = `UPDATE quorate_locks SET token='',version=version+1,deadline_us=0 WHERE name=?1 AND token` + isNext
 )
 
 // turnLength is how long a released lock is kept for the next waiter.
-func (l *Lock) turnLength() time.Duration { return time.Second + 2*l.opts.RetryInterval }
+func (l *Lock) reservationLength() time.Duration { return time.Second + 2*l.opts.RetryInterval }
 
 // leavingLine returns the statements by which a waiter is no longer next.
-func (l *Lock) leavingLine(token string) []engine.Statement {
-	name, waiter := engine.Text(l.name), engine.Text(token)
-	return []engine.Statement{statement(stepBackSQL, name, waiter), statement(declineSQL, name, waiter)}
+func (l *Lock) cancellingReservation(token string) []engine.Statement {
+	name, next := engine.Text(l.name), engine.Text(token)
+	return []engine.Statement{statement(clearNextSQL, name, next), statement(declineSQL, name, next)}
 }
 
 // cutNext divides the column released, or a token. next is empty if the text names no waiter.

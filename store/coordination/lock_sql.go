@@ -39,7 +39,7 @@ RETURNING fence`
 
 func (p *Provider) lockAcquire(name, token string, lease time.Duration, seen revision) engine.Statement {
 	return engine.Statement{SQL: lockAcquireSQL, Returning: true, Args: []engine.Value{
-		engine.Text(name), engine.Text(token), engine.Int(micros(lease)), p.judge(), p.now(lease),
+		engine.Text(name), engine.Text(token), engine.Int(micros(lease)), p.expiryCutoff(), p.now(lease),
 		engine.Int(seen.version), engine.Text(seen.holder), p.now(0),
 	}}
 }
@@ -50,7 +50,7 @@ WHERE name=?1 AND token=?2 AND deadline_us>?3 RETURNING token,deadline_us-?4 AS 
 
 func (p *Provider) lockRenew(name, token string, lease time.Duration) engine.Statement {
 	return engine.Statement{SQL: lockRenewSQL, Returning: true, Args: []engine.Value{
-		engine.Text(name), engine.Text(token), p.judge(), p.now(lease),
+		engine.Text(name), engine.Text(token), p.expiryCutoff(), p.now(lease),
 	}}
 }
 
@@ -62,7 +62,7 @@ WHERE deadline_us>?1 AND name IN (`
 func (p *Provider) lockRenewMany(holds []*hold) engine.Statement {
 	var sql strings.Builder
 	args := make([]engine.Value, 0, 2+2*len(holds))
-	args = append(args, p.judge(), p.now(0))
+	args = append(args, p.expiryCutoff(), p.now(0))
 	list := func(of func(h *hold) string) {
 		for i, h := range holds {
 			if i > 0 {
@@ -91,16 +91,16 @@ WHERE name=?1 AND token=?2 AND deadline_us>?3`
 const lockLingerSQL = `UPDATE quorate_locks SET token=?4,released=?2,version=version+1,lease_us=?5,deadline_us=?6
 WHERE name=?1 AND token=?2 AND deadline_us>?3`
 
-func (p *Provider) lockRelease(name, token string, linger, turn time.Duration) engine.Statement {
-	args := []engine.Value{engine.Text(name), engine.Text(token), p.judge()}
+func (p *Provider) lockRelease(name, token string, linger, reservation time.Duration) engine.Statement {
+	args := []engine.Value{engine.Text(name), engine.Text(token), p.expiryCutoff()}
 	if linger <= 0 {
-		return engine.Statement{SQL: lockReleaseSQL, Args: append(args, engine.Int(micros(turn)), p.now(turn))}
+		return engine.Statement{SQL: lockReleaseSQL, Args: append(args, engine.Int(micros(reservation)), p.now(reservation))}
 	}
 	return engine.Statement{SQL: lockLingerSQL, Args: append(args, engine.Text(rand.Text()), engine.Int(micros(linger)), p.now(linger))}
 }
 
-const lockLookSQL = `SELECT token,released,fence,version,lease_us,CASE WHEN deadline_us>?2 THEN 1 ELSE 0 END AS live FROM quorate_locks WHERE name=?1`
+const lockReadSQL = `SELECT token,released,fence,version,lease_us,CASE WHEN deadline_us>?2 THEN 1 ELSE 0 END AS live FROM quorate_locks WHERE name=?1`
 
-func (p *Provider) lockLook(name string) engine.Statement {
-	return engine.Statement{SQL: lockLookSQL, Args: []engine.Value{engine.Text(name), p.judge()}}
+func (p *Provider) lockRead(name string) engine.Statement {
+	return engine.Statement{SQL: lockReadSQL, Args: []engine.Value{engine.Text(name), p.expiryCutoff()}}
 }

@@ -261,7 +261,7 @@ func TestDeadlineOfAWait(t *testing.T) {
 
 func TestLostAnswerToAnAcquire(t *testing.T) {
 	inBubble(t, func(f *fixture) {
-		for _, wait := range []persistence{once, untilFree} {
+		for _, wait := range []waitMode{tryOnce, untilFree} {
 			after(time.Second)
 			f.tap.spoil(lostOnce)
 			first := time.Now().UnixMicro()

@@ -33,7 +33,7 @@ func (l *Lock) acquiring(token string, seen revision) engine.Statement {
 
 // releasing returns the statements that give the lock back.
 func (l *Lock) releasing(token string, linger time.Duration) []engine.Statement {
-	stmts := []engine.Statement{l.p.lockRelease(l.name, token, linger, l.turnLength())}
+	stmts := []engine.Statement{l.p.lockRelease(l.name, token, linger, l.reservationLength())}
 	if *hidden.Of(&l.transient) {
 		stmts = append(stmts, statement(transientDeleteSQL, engine.Text(l.name), engine.Text(token)))
 	}

@@ -12,13 +12,13 @@ import (
 
 // looks lets the regular looks of all [Slots] of a provider travel in one request: see slotWatch, which
 // wakes them at about the same time.
-type looks struct {
+type readGroups struct {
 	mu   sync.Mutex
-	next *looking // nil if none is about to leave
+	next *readGroup // nil if none is about to leave
 }
 
 // looking is a request that others may still join.
-type looking struct {
+type readGroup struct {
 	stmts  []engine.Statement
 	isPoll bool // all who have joined are polling: see [enginectx.Poll]
 	done   chan struct{}
@@ -27,44 +27,44 @@ type looking struct {
 }
 
 // lookPause is how long a look waits for others.
-const lookPause = 5 * time.Millisecond
+const readGroupDelay = 5 * time.Millisecond
 
 // lookTogether runs queries as do does, a moment later.
-func (p *Provider) lookTogether(ctx context.Context, stmts []engine.Statement) ([]engine.Result, *liveness, error) {
-	p.looks.mu.Lock()
-	l := p.looks.next
-	if l == nil {
-		l = &looking{isPoll: true, done: make(chan struct{})}
-		if !p.spawn(func(ctx context.Context) { p.leave(ctx, l) }) {
-			p.looks.mu.Unlock()
+func (p *Provider) readInGroup(ctx context.Context, stmts []engine.Statement) ([]engine.Result, *liveness, error) {
+	p.readGroups.mu.Lock()
+	g := p.readGroups.next
+	if g == nil {
+		g = &readGroup{isPoll: true, done: make(chan struct{})}
+		if !p.spawn(func(ctx context.Context) { p.sendReadGroup(ctx, g) }) {
+			p.readGroups.mu.Unlock()
 			return nil, nil, unsent(ErrClosed)
 		}
-		p.looks.next = l
+		p.readGroups.next = g
 	}
-	l.isPoll = l.isPoll && enginectx.Poll.In(ctx)
-	from := len(l.stmts)
-	l.stmts = append(l.stmts, stmts...)
-	p.looks.mu.Unlock()
+	g.isPoll = g.isPoll && enginectx.Poll.In(ctx)
+	from := len(g.stmts)
+	g.stmts = append(g.stmts, stmts...)
+	p.readGroups.mu.Unlock()
 	select {
-	case <-l.done:
+	case <-g.done:
 	case <-ctx.Done():
 		return nil, nil, retry.Ended(ctx)
 	}
-	if l.err != nil {
-		return nil, nil, l.err
+	if g.err != nil {
+		return nil, nil, g.err
 	}
-	return l.results[from : from+len(stmts)], &l.processes, nil
+	return g.results[from : from+len(stmts)], &g.processes, nil
 }
 
 // leave sends a look when others have had time to join it.
-func (p *Provider) leave(ctx context.Context, l *looking) {
-	defer close(l.done)
-	retry.Sleep(ctx, lookPause)
-	p.looks.mu.Lock()
-	p.looks.next = nil
-	p.looks.mu.Unlock()
-	if l.isPoll {
+func (p *Provider) sendReadGroup(ctx context.Context, g *readGroup) {
+	defer close(g.done)
+	retry.Sleep(ctx, readGroupDelay)
+	p.readGroups.mu.Lock()
+	p.readGroups.next = nil
+	p.readGroups.mu.Unlock()
+	if g.isPoll {
 		ctx = enginectx.Poll.Mark(ctx)
 	}
-	l.results, l.err = p.reads.do(ctx, "", "", l.stmts)
+	g.results, g.err = p.reads.do(ctx, "", "", g.stmts)
 }

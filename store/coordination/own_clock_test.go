@@ -22,10 +22,10 @@ func TestAProcessWithItsOwnClockSweepsNoLeases(t *testing.T) {
 func TestALaterDeadlineCountsOnlyWhereAllShareItsClock(t *testing.T) {
 	bubble(t, func(f *fixture) {
 		const beyond = 1
-		if !f.p.prolonged(beyond) {
+		if !f.p.isProlonged(beyond) {
 			f.Error("a deadline by the database's clock does not count")
 		}
-		if f.providerOn(several{f.tap}).prolonged(beyond) {
+		if f.providerOn(several{f.tap}).isProlonged(beyond) {
 			f.Error("a deadline counts although the process's clock was set back")
 		}
 	})

@@ -31,10 +31,10 @@ type Provider struct {
 	// waits behind them.
 	bulkWrites, bulkReads *requestQueue
 
-	looks looks
-	slots slotWatch
-	id    string // random; in the tokens of slots
-	phase int64  // of the times at which elections and slots wake, in nanoseconds
+	readGroups readGroups
+	slots      slotWatch
+	id         string // random; in the tokens of slots
+	phase      int64  // of the times at which elections and slots wake, in nanoseconds
 
 	silence      silence
 	skewedLeases leaseWatch
@@ -79,7 +79,7 @@ func New(ctx context.Context, eng engine.Engine, opts ...Option) (*Provider, err
 	}
 	p := &Provider{options: o, eng: timed, traits: eng.Traits(), phase: rand.Int64N(int64(time.Hour)), quit: make(chan struct{})}
 	p.id = lease.KnowsStore8 + strconv.FormatUint(rand.Uint64(), 36)
-	p.anchors = anchors{p: p, taking: make(chan struct{}, 1), byLease: make(map[time.Duration]*anchor)}
+	p.anchors = anchors{p: p, acquiring: make(chan struct{}, 1), byLease: make(map[time.Duration]*anchor)}
 	p.slots = slotWatch{p: p, waiters: make(map[time.Duration][]*slotWaiter)}
 	p.writes = newRequestQueue(eng, "exec", o.limit, p.traits.Writers, p.traits.MaxBatchBytes, func(ctx context.Context, stmts []engine.Statement) ([]engine.Result, error) {
 		p.statistics.Wrote(len(stmts))

@@ -9,13 +9,13 @@ import (
 )
 
 // acquirer takes one kind of lock, always through the same value.
-type acquirer func(ctx context.Context, how persistence) (*hold, error)
+type acquirer func(ctx context.Context, how waitMode) (*hold, error)
 
 // acquirers returns a new value for each kind of lock. Only the read locks share their name.
 var acquirers = map[string]func(f *fixture, p *Provider) acquirer{
 	"lock": func(f *fixture, p *Provider) acquirer {
 		l := f.lockOf(p, "doc", LockOptions{})
-		return func(ctx context.Context, how persistence) (*hold, error) {
+		return func(ctx context.Context, how waitMode) (*hold, error) {
 			h, err := l.acquire(ctx, how)
 			if err != nil {
 				return nil, err
@@ -25,7 +25,7 @@ var acquirers = map[string]func(f *fixture, p *Provider) acquirer{
 	},
 	"write lock": func(f *fixture, p *Provider) acquirer {
 		l := f.rwlockOf(p, RWLockOptions{})
-		return func(ctx context.Context, how persistence) (*hold, error) {
+		return func(ctx context.Context, how waitMode) (*hold, error) {
 			h, err := l.acquireWrite(ctx, how)
 			if err != nil {
 				return nil, err
@@ -35,7 +35,7 @@ var acquirers = map[string]func(f *fixture, p *Provider) acquirer{
 	},
 	"read lock": func(f *fixture, p *Provider) acquirer {
 		l := f.rwlockOf(p, RWLockOptions{})
-		return func(ctx context.Context, how persistence) (*hold, error) {
+		return func(ctx context.Context, how waitMode) (*hold, error) {
 			h, err := l.acquireRead(ctx, how)
 			if err != nil {
 				return nil, err
@@ -50,7 +50,7 @@ var rivals = map[string]string{"lock": "lock", "write lock": "write lock", "read
 
 func (f *fixture) tries(acquire acquirer) *hold {
 	f.Helper()
-	h, err := acquire(f.ctx, once)
+	h, err := acquire(f.ctx, tryOnce)
 	if err != nil {
 		f.Fatal(err)
 	}
@@ -103,9 +103,9 @@ func TestValueCanBeUsedAgainWhenReleaseHasReturned(t *testing.T) {
 					release(f, f.tries(acquire))
 					next := f.tries(acquire)
 					after(time.Minute) // the first release must not end the second hold
-					_, err := acquire(f.ctx, once)
+					_, err := acquire(f.ctx, tryOnce)
 					f.is(err, ErrReentrant)
-					_, err = acquirers[rival](f, f.p)(f.ctx, once)
+					_, err = acquirers[rival](f, f.p)(f.ctx, tryOnce)
 					f.is(err, ErrWouldBlock)
 					f.ok(next.Release(f.ctx))
 				})

@@ -51,7 +51,7 @@ func (p *Provider) forUrgent(ctx context.Context) context.Context {
 }
 
 // keep renews a hold whose lease was requested at the moment sent, until it is over.
-func (p *Provider) keep(h *hold, sent time.Time) {
+func (p *Provider) keepAlive(h *hold, sent time.Time) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	if p.closed {
@@ -64,7 +64,7 @@ func (p *Provider) keep(h *hold, sent time.Time) {
 	p.renew.holds[h] = struct{}{}
 	if p.renew.wake == nil {
 		p.renew.wake = make(chan struct{}, 1)
-		p.tasks.Go(func() { p.renewals(p.ctx) })
+		p.tasks.Go(func() { p.renewLoop(p.ctx) })
 	}
 	p.renew.wakeBy(h.due)
 }
@@ -77,16 +77,16 @@ func (r *renewer) wakeBy(at time.Time) {
 }
 
 // keepNoMore reports whether the hold was kept until now.
-func (p *Provider) keepNoMore(h *hold) bool {
+func (p *Provider) stopKeepAlive(h *hold) bool {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	_, kept := p.renew.holds[h]
+	_, wasRenewing := p.renew.holds[h]
 	delete(p.renew.holds, h)
-	return kept
+	return wasRenewing
 }
 
 // renewals runs on the goroutine. It returns when there is nothing left to renew.
-func (p *Provider) renewals(ctx context.Context) {
+func (p *Provider) renewLoop(ctx context.Context) {
 	timer := time.NewTimer(0)
 	defer timer.Stop()
 	for {
@@ -119,7 +119,7 @@ func (p *Provider) dueRenewals() (due []*hold, wait time.Duration, wake chan str
 	p.renew.next = time.Time{}
 	var first *hold
 	for h := range p.renew.holds {
-		if !h.tied() && (first == nil || h.due.Before(first.due)) {
+		if !h.isTied() && (first == nil || h.due.Before(first.due)) {
 			first = h
 		}
 	}
@@ -137,7 +137,7 @@ func (p *Provider) dueRenewals() (due []*hold, wait time.Duration, wake chan str
 		if isSlot(first.name) && isSlot(h.name) && h.lease == first.lease {
 			window = h.lease / renewShare // they are held for long, so bring them into step
 		}
-		if h.due.Sub(now) <= window && !h.tied() {
+		if h.due.Sub(now) <= window && !h.isTied() {
 			due = append(due, h)
 		}
 	}
@@ -200,25 +200,25 @@ func (p *Provider) renewAll(parent context.Context, due []*hold, count bool) {
 			unclear = append(unclear, part.holds...)
 			continue
 		}
-		of := renewals(&results[i])
+		renewed := parseRenewals(&results[i])
 		for _, h := range part.holds {
 			h.failing.Store(false)
 			if part.ties {
-				h.tie.Load().made.CompareAndSwap(nil, &answered)
+				h.tie.Load().tiedAt.CompareAndSwap(nil, &answered)
 			}
 			if counted {
 				err = h.prolong(sent)
 			} else {
-				err = h.renewed(sent, of)
+				err = h.applyRenewal(sent, renewed)
 			}
 			if err == nil {
 				p.nextRenewal(h, sent.Add(h.lease/renewShare))
 				if h.anchor != nil {
-					h.anchor.renewedBy(stmts[i], sent)
+					h.anchor.afterRenewal(stmts[i], sent)
 				}
 				continue
 			}
-			p.keepNoMore(h) // it may have ended just before its care began
+			p.stopKeepAlive(h) // it may have ended just before its care began
 		}
 	}
 	if len(unclear) > 0 {
@@ -271,7 +271,7 @@ type renewalPart struct {
 func (p *Provider) renewalList(due []*hold, count bool) (stmts []engine.Statement, parts []renewalPart) {
 	rows := max(1, min(p.traits.RowsPerStatement, (p.traits.MaxParams-2)/2))
 	for len(due) > 0 {
-		n, counted, tying := 1, count && isSlot(due[0].name) && due[0].anchor == nil, due[0].toTie()
+		n, counted, tying := 1, count && isSlot(due[0].name) && due[0].anchor == nil, due[0].wantsTie()
 		most := 1
 		if counted {
 			most = len(due)
@@ -279,7 +279,7 @@ func (p *Provider) renewalList(due []*hold, count bool) (stmts []engine.Statemen
 			most = min(rows, len(due))
 		}
 		sameSort := func(h *hold) bool {
-			isAlike := h.kind == due[0].kind && isSlot(h.name) == isSlot(due[0].name) && h.toTie() == tying
+			isAlike := h.kind == due[0].kind && isSlot(h.name) == isSlot(due[0].name) && h.wantsTie() == tying
 			return isAlike && (!counted || h.tokenSuffix() == due[0].tokenSuffix())
 		}
 		for n < most && sameSort(due[n]) {

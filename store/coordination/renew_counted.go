@@ -28,7 +28,7 @@ func (p *Provider) countedRenewal(holds []*hold, tying bool) engine.Statement {
 		filter = ` AND EXISTS(SELECT 1 FROM quorate_migrations m WHERE m.component='coordination' AND m.version>=3)`
 	}
 	return statement(`UPDATE `+table+` SET version=version+1,`+set+fromPacked[p.traits.Dialect]+filter+
-		` AND deadline_us>?3 AND deadline_us<=lease_us+?4`, ids, suffix, p.judge(), p.now(0))
+		` AND deadline_us>?3 AND deadline_us<=lease_us+?4`, ids, suffix, p.expiryCutoff(), p.now(0))
 }
 
 // tokenSuffix returns what follows the id in the hold's token. It is the same for all slots of an anchor, and for all

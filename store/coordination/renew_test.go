@@ -172,7 +172,7 @@ func TestLeaseThatEndedIsNotCaredFor(t *testing.T) {
 		after(time.Second)
 		synctest.Wait()
 		f.tap.spoil(nil)
-		f.p.keep(&h.hold, time.Now().Add(-time.Second))
+		f.p.keepAlive(&h.hold, time.Now().Add(-time.Second))
 		after(time.Minute)
 		if n := f.tap.writes(); n > 2 {
 			t.Errorf("%d requests for a lease that ended", n)

@@ -33,19 +33,19 @@ type job struct {
 	ticks    cron.Schedule
 	fn       Job
 
-	last    time.Time // up to here this process has settled all ticks
-	stalled bool      // the last tick lies in the future, and that was logged
-	bodies  sync.WaitGroup
-	idle    chan struct{} // closed when the latest body has ended; nil before the first
+	last         time.Time // up to here this process has settled all ticks
+	stalled      bool      // the last tick lies in the future, and that was logged
+	runningCalls sync.WaitGroup
+	idle         chan struct{} // closed when the latest body has ended; nil before the first
 }
 
 // maxNap bounds the pauses between two looks, so that a clock that was set is noticed before
 // the next tick of most jobs.
-const maxNap = 30 * time.Second
+const maxPause = 30 * time.Second
 
 // loop runs the job until ctx ends, and waits for its bodies.
 func (j *job) loop(ctx context.Context, fail context.CancelCauseFunc) {
-	defer j.bodies.Wait()
+	defer j.runningCalls.Wait()
 	for ctx.Err() == nil {
 		wait, err := j.step(ctx)
 		switch {
@@ -55,7 +55,7 @@ func (j *job) loop(ctx context.Context, fail context.CancelCauseFunc) {
 			j.r.p.log.Warn("coordination: the database does not answer", "job", j.schedule.name, "error", err)
 			wait = jittered(500*time.Millisecond, 0.5)
 		}
-		retry.Sleep(ctx, min(wait, maxNap))
+		retry.Sleep(ctx, min(wait, maxPause))
 	}
 }
 
@@ -66,7 +66,7 @@ func (j *job) step(ctx context.Context) (time.Duration, error) {
 		return 0, err
 	}
 	asked := time.Now()
-	fired, now, err := j.schedule.begin(ctx)
+	fired, now, err := j.schedule.readOrCreate(ctx)
 	if err != nil {
 		return 0, err
 	}
@@ -79,10 +79,10 @@ func (j *job) step(ctx context.Context) (time.Duration, error) {
 	j.stalled = false
 	due := j.ticks.Next(j.last)
 	if due.IsZero() { // there is none
-		return maxNap, nil
+		return maxPause, nil
 	}
 	if !due.After(now) {
-		return 0, j.settle(ctx, clockReading{server: now, local: asked})
+		return 0, j.runDueTicks(ctx, clockReading{server: now, local: asked})
 	}
 	return due.Sub(now), nil
 }
@@ -102,14 +102,14 @@ func (j *job) stall(fired, now time.Time) time.Duration {
 }
 
 // settle claims and runs what is due up to now.
-func (j *job) settle(ctx context.Context, now clockReading) error {
-	run := recent(j.ticks, j.last, now.server, max(j.CatchUp, 1))
+func (j *job) runDueTicks(ctx context.Context, now clockReading) error {
+	run := recentTicks(j.ticks, j.last, now.server, max(j.CatchUp, 1))
 	missed := Missed{Job: j.schedule.name, After: j.last, Reason: MissedLate, Count: cron.Count(j.ticks, j.last, run[0])}
 	tooLate := j.CatchUp == 0 && now.server.Sub(run[0]) > j.Grace
 	if tooLate {
 		missed.Count, missed.Last = missed.Count+1, run[0]
 	} else if missed.Count > 0 {
-		missed.Last = recent(j.ticks, j.last, run[0].Add(-1), 1)[0]
+		missed.Last = recentTicks(j.ticks, j.last, run[0].Add(-1), 1)[0]
 	}
 	var held *Held // the job's lock, until a run takes it over
 	defer func() {
@@ -131,7 +131,7 @@ func (j *job) settle(ctx context.Context, now clockReading) error {
 		if ctx.Err() != nil {
 			return context.Cause(ctx)
 		}
-		won, err := j.schedule.claim(claiming, due, j.patience(due, now))
+		won, err := j.schedule.claim(claiming, due, j.waitLimit(due, now))
 		if err != nil && engine.OutcomeOf(err) == engine.NotApplied {
 			return err
 		}
@@ -164,7 +164,7 @@ func outliving(ctx context.Context, by time.Duration) (context.Context, context.
 }
 
 // patience returns for how long a tick is worth waiting for the database.
-func (j *job) patience(due time.Time, now clockReading) time.Duration {
+func (j *job) waitLimit(due time.Time, now clockReading) time.Duration {
 	if j.CatchUp > 0 {
 		return maxLease
 	}
@@ -192,7 +192,7 @@ func (j *job) busy() bool {
 func (j *job) start(ctx, claiming context.Context, due time.Time, now clockReading, held *Held) {
 	if !j.Overlap && (held == nil || !held.Valid()) {
 		var err error
-		switch held, err = j.lockIfIdle(claiming, j.patience(due, now)); {
+		switch held, err = j.lockIfIdle(claiming, j.waitLimit(due, now)); {
 		case errors.Is(err, ErrWouldBlock):
 			j.miss(due, MissedBusy, nil)
 			return
@@ -209,18 +209,18 @@ func (j *job) start(ctx, claiming context.Context, due time.Time, now clockReadi
 	}
 	idle := make(chan struct{})
 	j.idle = idle
-	j.bodies.Go(func() {
+	j.runningCalls.Go(func() {
 		defer close(idle)
 		defer cancel(nil)
 		defer unlock()
 		begun := time.Now()
 		t := Tick{j.schedule.name, due}
-		err := j.guarded(running, t)
+		err := j.callRecovering(running, t)
 		j.r.opts.OnRun(Run{t, err, time.Since(begun)})
 	})
 }
 
-func (j *job) guarded(ctx context.Context, t Tick) (err error) {
+func (j *job) callRecovering(ctx context.Context, t Tick) (err error) {
 	defer func() {
 		if v := recover(); v != nil {
 			err = &PanicError{v, debug.Stack()}
@@ -231,7 +231,7 @@ func (j *job) guarded(ctx context.Context, t Tick) (err error) {
 
 // recent returns the last n ticks in (after, now], the oldest first. There is at
 // least one. However long the time, it looks only at its end.
-func recent(ticks cron.Schedule, after, now time.Time, n int) []time.Time {
+func recentTicks(ticks cron.Schedule, after, now time.Time, n int) []time.Time {
 	for window := time.Second; ; window *= 4 {
 		from := now.Add(-window)
 		whole := !from.After(after) || window > maxLease

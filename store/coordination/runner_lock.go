@@ -20,17 +20,17 @@ func (j *job) watchLock(ctx context.Context) error {
 	if j.Overlap || !j.r.p.noSharedClock || j.busy() {
 		return nil
 	}
-	_, err := j.lock.look(ctx)
+	_, err := j.lock.poll(ctx)
 	return err
 }
 
 // lockIfIdle takes the job's lock, and fails with [ErrWouldBlock] if an earlier run has not ended. It waits out an outage
 // for as long as patience.
-func (j *job) lockIfIdle(ctx context.Context, patience time.Duration) (*Held, error) {
+func (j *job) lockIfIdle(ctx context.Context, waitLimit time.Duration) (*Held, error) {
 	if j.busy() {
 		return nil, ErrWouldBlock
 	}
-	ctx, cancel := context.WithTimeout(ctx, patience)
+	ctx, cancel := context.WithTimeout(ctx, waitLimit)
 	defer cancel()
 	return j.lock.acquire(ctx, untilAnswered)
 }

@@ -70,7 +70,7 @@ func (l *RWLock) AcquireRead(ctx context.Context) (*ReadHeld, error) {
 // TryAcquireRead takes a read lock if no writer holds the lock or waits for it. It
 // fails as [Lock.TryAcquire] does.
 func (l *RWLock) TryAcquireRead(ctx context.Context) (*ReadHeld, error) {
-	return l.acquireRead(ctx, once)
+	return l.acquireRead(ctx, tryOnce)
 }
 
 // AcquireWrite takes the write lock. It blocks until the current holders have released the lock or
@@ -84,20 +84,20 @@ func (l *RWLock) AcquireWrite(ctx context.Context) (*WriteHeld, error) {
 // turn. A failed attempt does not block new readers. It fails like [Lock.TryAcquire], or with
 // [ErrUpgrade] if l holds a read lock.
 func (l *RWLock) TryAcquireWrite(ctx context.Context) (*WriteHeld, error) {
-	return l.acquireWrite(ctx, once)
+	return l.acquireWrite(ctx, tryOnce)
 }
 
-func (l *RWLock) acquireRead(ctx context.Context, wait persistence) (*ReadHeld, error) {
+func (l *RWLock) acquireRead(ctx context.Context, wait waitMode) (*ReadHeld, error) {
 	h := l.newRead(l.p.tokenFor(l.name))
 	err := l.acquire(ctx, &h.hold, wait, func(c *contender) ([]engine.Statement, func([]engine.Result) bool) {
 		var passesWriters int64
-		if c.leaves || c.follows {
+		if c.refusalLeavesRows || c.follows {
 			passesWriters = 1
 		}
 		read := l.p.rwTaking(rwReadSQL, l.name, h.token, h.lease)
 		read.Args, read.Returning = append(read.Args, engine.Int(passesWriters)), true
 		list := []engine.Statement{read}
-		if c.leaves {
+		if c.refusalLeavesRows {
 			list = append(list, l.p.rwTaking(rwReadNextSQL, l.name, h.token, h.lease))
 		}
 		return list, func(res []engine.Result) bool {
@@ -115,21 +115,21 @@ func (l *RWLock) acquireRead(ctx context.Context, wait persistence) (*ReadHeld, 
 	return h, nil
 }
 
-func (l *RWLock) acquireWrite(ctx context.Context, wait persistence) (*WriteHeld, error) {
+func (l *RWLock) acquireWrite(ctx context.Context, wait waitMode) (*WriteHeld, error) {
 	h := &WriteHeld{l: l}
 	h.hold = l.newHold(kindWriteLock, newToken())
 	h.renewal = func() engine.Statement { return l.p.rwRenew(rwRenewWriteSQL, l.name, h.token, h.lease) }
-	h.vacating = func(why leaving) []engine.Statement {
+	h.releaseStatements = func(why releaseReason) []engine.Statement {
 		switch why {
 		case unused:
 			return l.p.rwAbandon(rwUnusedWriteSQL, l.name, h.token, h.lease)
 		case lapsed:
-			return []engine.Statement{rwStatement(rwLapseWriteSQL, l.name, h.token, l.p.judge())}
+			return []engine.Statement{rwStatement(rwLapseWriteSQL, l.name, h.token, l.p.expiryCutoff())}
 		}
-		return []engine.Statement{rwStatement(rwReleaseWriteSQL, l.name, h.token, l.p.judge())}
+		return []engine.Statement{rwStatement(rwReleaseWriteSQL, l.name, h.token, l.p.expiryCutoff())}
 	}
-	h.vacated = func(ctx context.Context) (bool, error) {
-		rows, err := l.p.rwLook(ctx, l.name)
+	h.wasReleased = func(ctx context.Context) (bool, error) {
+		rows, err := l.p.readRWRows(ctx, l.name)
 		switch {
 		case err != nil:
 			return false, err
@@ -138,14 +138,14 @@ func (l *RWLock) acquireWrite(ctx context.Context, wait persistence) (*WriteHeld
 		case rows.writer == h.token:
 			return false, nil
 		}
-		return false, errUntold
+		return false, errOutcomeOverwritten
 	}
 	err := l.acquire(ctx, &h.hold, wait, func(c *contender) ([]engine.Statement, func([]engine.Result) bool) {
 		write := l.p.rwTaking(rwWriteSQL, l.name, h.token, h.lease)
 		write.Args = append(write.Args, l.p.now(0))
 		write.Returning = true
 		list := []engine.Statement{write}
-		if c.leaves {
+		if c.refusalLeavesRows {
 			list = append(list, rwStatement(rwIntentDoneSQL, l.name, h.token), l.p.rwTaking(rwIntentSQL, l.name, h.token, h.lease))
 		}
 		return list, func(res []engine.Result) bool {
@@ -165,25 +165,25 @@ func (l *RWLock) acquireWrite(ctx context.Context, wait persistence) (*WriteHeld
 }
 
 func (l *RWLock) newHold(kind, token string) hold {
-	return hold{p: l.p, kind: kind, name: l.name, token: token, lease: l.opts.Lease, freed: l.wake}
+	return hold{p: l.p, kind: kind, name: l.name, token: token, lease: l.opts.Lease, onEnd: l.wake}
 }
 
 func (l *RWLock) newRead(token string) *ReadHeld {
 	h := &ReadHeld{hold: l.newHold(kindReadLock, token)}
 	h.renewal = func() engine.Statement { return l.p.rwRenew(rwRenewReadSQL, l.name, token, h.lease) }
-	h.vacating = func(why leaving) []engine.Statement {
+	h.releaseStatements = func(why releaseReason) []engine.Statement {
 		if why != released {
 			return l.p.rwAbandon(rwReleaseWriteSQL, l.name, token, h.lease)
 		}
-		return []engine.Statement{rwStatement(rwReleaseReadSQL, l.name, token, l.p.judge(), l.p.now(h.lease))}
+		return []engine.Statement{rwStatement(rwReleaseReadSQL, l.name, token, l.p.expiryCutoff(), l.p.now(h.lease))}
 	}
-	h.vacated = func(ctx context.Context) (bool, error) {
+	h.wasReleased = func(ctx context.Context) (bool, error) {
 		res, err := l.p.reads.do(ctx, "", "", []engine.Statement{rwStatement(rwReaderSQL, l.name, token)})
 		switch {
 		case err != nil:
 			return false, err
 		case res[0].Len() == 0:
-			return false, errUntold
+			return false, errOutcomeOverwritten
 		}
 		return res[0].Fields(0, 1)[0] == engine.Text(kindGone), nil
 	}
@@ -191,19 +191,19 @@ func (l *RWLock) newRead(token string) *ReadHeld {
 }
 
 // acquire contends for h. ask returns the statements of a try, and what reads its verdict.
-func (l *RWLock) acquire(ctx context.Context, h *hold, wait persistence, ask func(*contender) ([]engine.Statement, func([]engine.Result) bool)) error {
+func (l *RWLock) acquire(ctx context.Context, h *hold, wait waitMode, ask func(*contender) ([]engine.Statement, func([]engine.Result) bool)) error {
 	previous, err := l.seat.enter(h.kind)
 	if err != nil {
 		return h.fail("acquire", err)
 	}
 	w := &l.seen
-	w.stale, w.dead = never, nil
+	w.stale, w.dead = noRevision, nil
 	isReader := h.kind == kindReadLock
 	var sent time.Time
 	// A contender leaves a row if it is a waiting writer, or a reader that was overtaken.
 	c := &contender{
-		p: l.p, queue: l.queue(h.kind), pause: l.opts.RetryInterval, withdraw: func() { h.abandon(unused) },
-		together: isReader, leaves: !isReader && wait == untilFree,
+		p: l.p, queue: l.queue(h.kind), pause: l.opts.RetryInterval, abandon: func() { h.abandon(unused) },
+		skipsQueue: isReader, refusalLeavesRows: !isReader && wait == untilFree,
 	}
 	c.try = func(ctx context.Context) (bool, error) {
 		sent = time.Now()
@@ -215,22 +215,22 @@ func (l *RWLock) acquire(ctx context.Context, h *hold, wait persistence, ask fun
 		}
 		return h.start(sent)
 	}
-	c.look = func(ctx context.Context) (bool, error) {
-		rows, err := l.p.rwLook(ctx, l.name)
+	c.poll = func(ctx context.Context) (bool, error) {
+		rows, err := l.p.readRWRows(ctx, l.name)
 		if err != nil {
 			return false, err
 		}
 		isWriting, blockers := w.update(rows)
 		switch {
-		case c.leaves && time.Since(sent) >= h.lease/renewShare: // its row has to be renewed
+		case c.refusalLeavesRows && time.Since(sent) >= h.lease/renewShare: // its row has to be renewed
 			return true, nil
 		case !isReader:
 			return !isWriting && !blockers[kindReader], nil
-		case !c.leaves && c.isOvertaken(rows.generation):
-			c.leaves = true
+		case !c.refusalLeavesRows && c.isOvertaken(rows.generation):
+			c.refusalLeavesRows = true
 			return true, nil
 		}
-		return !isWriting && (c.leaves || !blockers[kindIntent]), nil
+		return !isWriting && (c.refusalLeavesRows || !blockers[kindIntent]), nil
 	}
 	if err := c.contend(ctx, wait); err != nil {
 		l.seat.leave(nil)
@@ -239,7 +239,7 @@ func (l *RWLock) acquire(ctx context.Context, h *hold, wait persistence, ask fun
 	}
 	l.seat.leave(h)
 	if l.opts.KeepAlive {
-		l.p.keep(h, sent)
+		l.p.keepAlive(h, sent)
 	}
 	return nil
 }
@@ -259,7 +259,7 @@ type RWState struct {
 // name. With [WithoutSharedClock], a dead holder is reported until another process takes over.
 // Errors come from the engine.
 func (l *RWLock) State(ctx context.Context) (RWState, error) {
-	rows, err := l.p.rwLook(ctx, l.name)
+	rows, err := l.p.readRWRows(ctx, l.name)
 	if err != nil {
 		return RWState{}, &Error{"look at read-write lock", l.name, err}
 	}

@@ -48,7 +48,7 @@ func (h *WriteHeld) Poisoned() bool { return h.poisoned }
 // the database still records the write lock, so call Downgrade again or call Release. After
 // [engine.ErrOutcomeUnknown], the lock is released in the background.
 func (h *WriteHeld) Downgrade(ctx context.Context) (*ReadHeld, error) {
-	if err := h.beginLeaving(); err != nil {
+	if err := h.beginRelease(); err != nil {
 		return nil, h.fail("downgrade", err)
 	}
 	if h.isGivenUp.Load() { // its release continues in the background
@@ -71,10 +71,10 @@ func (h *WriteHeld) Downgrade(ctx context.Context) (*ReadHeld, error) {
 	}
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	if h.over == nil {
+	if h.endCause == nil {
 		_, err = read.start(sent)
 	}
-	if h.over != nil || err != nil {
+	if h.endCause != nil || err != nil {
 		read.abandon(unused)
 		h.endLocked(ErrLost)
 		return nil, h.fail("downgrade", ErrLost)
@@ -82,18 +82,18 @@ func (h *WriteHeld) Downgrade(ctx context.Context) (*ReadHeld, error) {
 	h.l.seat.leave(&read.hold) // the object goes on as a reader's
 	h.endLocked(ErrNotHeld)
 	if h.l.opts.KeepAlive {
-		h.p.keep(&read.hold, sent)
+		h.p.keepAlive(&read.hold, sent)
 	}
 	return read, nil
 }
 
 // downgrade sends the request, and returns when the one that was answered was sent.
 func (h *WriteHeld) downgrade(ctx context.Context) (sent time.Time, rows int64, err error) {
-	err = persist(ctx, h.p.limit, func(ctx context.Context) error {
+	err = resendUntilDefinite(ctx, h.p.limit, func(ctx context.Context) error {
 		sent = time.Now()
 		res, err := h.p.submit(ctx, h.token, h.order(), []engine.Statement{
 			h.p.rwLock(h.name), // when this is sent again, the next one may find nothing to lock
-			rwStatement(rwReleaseWriteSQL, h.name, h.token, h.p.judge()),
+			rwStatement(rwReleaseWriteSQL, h.name, h.token, h.p.expiryCutoff()),
 			h.p.rwTaking(rwDowngradedSQL, h.name, h.token, h.lease),
 		})
 		if err == nil {

@@ -117,7 +117,7 @@ ON CONFLICT(name,kind,token) DO NOTHING`
 )
 
 const (
-	rwLookSQL    = `SELECT writer,released,version,lease_us,CASE WHEN deadline_us>?2 THEN 1 ELSE 0 END AS live,generation FROM quorate_rwlocks WHERE name=?1`
+	rwWriterSQL  = `SELECT writer,released,version,lease_us,CASE WHEN deadline_us>?2 THEN 1 ELSE 0 END AS live,generation FROM quorate_rwlocks WHERE name=?1`
 	rwHoldersSQL = `SELECT kind,token,version,lease_us,CASE WHEN deadline_us>?2 THEN 1 ELSE 0 END AS live FROM quorate_rwlock_holders WHERE name=?1 AND kind IN ('i','r')`
 	rwReaderSQL  = `SELECT kind FROM quorate_rwlock_holders WHERE name=?1 AND kind IN ('r','x') AND token=?2 ORDER BY kind`
 )
@@ -128,7 +128,7 @@ func rwStatement(sql, name, token string, args ...engine.Value) engine.Statement
 }
 
 func (p *Provider) rwRenew(sql, name, token string, lease time.Duration) engine.Statement {
-	s := rwStatement(sql, name, token, p.judge(), p.now(lease))
+	s := rwStatement(sql, name, token, p.expiryCutoff(), p.now(lease))
 	s.Returning = true
 	return s
 }
@@ -139,11 +139,11 @@ func (p *Provider) rwTaking(sql, name, token string, lease time.Duration) engine
 
 // rwLock locks the row on which everything else depends, and ends a writer that has
 // expired.
-func (p *Provider) rwLock(name string) engine.Statement { return p.rwExpire(name, never) }
+func (p *Provider) rwLock(name string) engine.Statement { return p.rwExpire(name, noRevision) }
 
 // rwExpire is like rwLock, but also ends a writer that was seen to be dead at the given revision.
 func (p *Provider) rwExpire(name string, seen revision) engine.Statement {
-	return statement(rwExpireSQL, engine.Text(name), p.judge(), engine.Int(seen.version), engine.Text(seen.holder))
+	return statement(rwExpireSQL, engine.Text(name), p.expiryCutoff(), engine.Int(seen.version), engine.Text(seen.holder))
 }
 
 // rwAbandon gives back whatever a token has got, and whatever it may yet get by a
@@ -151,7 +151,7 @@ func (p *Provider) rwExpire(name string, seen revision) engine.Statement {
 func (p *Provider) rwAbandon(write, name, token string, lease time.Duration) []engine.Statement {
 	return []engine.Statement{
 		p.rwLock(name),
-		rwStatement(write, name, token, p.judge()),
+		rwStatement(write, name, token, p.expiryCutoff()),
 		rwStatement(rwForgetSQL, name, token),
 		p.rwTaking(rwGoneSQL, name, token, lease),
 	}
@@ -176,17 +176,17 @@ type rwRows struct {
 }
 
 // rwLook reads the rows of a name; an unknown one has none.
-func (p *Provider) rwLook(ctx context.Context, name string) (*rwRows, error) {
-	res, err := p.reads.do(ctx, "", "", p.rwLookStatements(name))
+func (p *Provider) readRWRows(ctx context.Context, name string) (*rwRows, error) {
+	res, err := p.reads.do(ctx, "", "", p.rwRowsStatements(name))
 	if err != nil {
 		return nil, err
 	}
 	return parseRWRows(res), nil
 }
 
-func (p *Provider) rwLookStatements(name string) []engine.Statement {
-	args := []engine.Value{engine.Text(name), p.judge()}
-	return []engine.Statement{{SQL: rwLookSQL, Args: args}, {SQL: rwHoldersSQL, Args: args}}
+func (p *Provider) rwRowsStatements(name string) []engine.Statement {
+	args := []engine.Value{engine.Text(name), p.expiryCutoff()}
+	return []engine.Statement{{SQL: rwWriterSQL, Args: args}, {SQL: rwHoldersSQL, Args: args}}
 }
 
 // parseRWRows returns what the two statements of rwLookStatements have read.

@@ -18,8 +18,8 @@ type rwWatch struct {
 
 // update takes what a look has read. It reports whether a writer lives, and which kinds of holders do.
 func (w *rwWatch) update(rows *rwRows) (isWriting bool, living map[string]bool) {
-	w.stale, w.dead = never, nil
-	if rows.writing && (w.writer.idle(rows.writer, rows.version) >= rows.lease || dead(rows.writer)) {
+	w.stale, w.dead = noRevision, nil
+	if rows.writing && (w.writer.unchangedFor(rows.writer, rows.version) >= rows.lease || dead(rows.writer)) {
 		w.stale = w.writer.revision
 	}
 	seen := w.holders
@@ -32,13 +32,13 @@ func (w *rwWatch) update(rows *rwRows) (isWriting bool, living map[string]bool) 
 			s = new(watched)
 		}
 		w.holders[key] = s
-		if s.idle(h.token, h.version) >= h.lease || dead(h.token) {
+		if s.unchangedFor(h.token, h.version) >= h.lease || dead(h.token) {
 			w.dead = append(w.dead, h)
 		} else if h.live {
 			living[h.kind] = true
 		}
 	}
-	return rows.writing && w.stale == never, living
+	return rows.writing && w.stale == noRevision, living
 }
 
 // reap returns the statements that remove the rows which are over, and which could be in the way.
@@ -47,11 +47,11 @@ func (w *rwWatch) reap(l *RWLock, isReader bool) []engine.Statement {
 	var list []engine.Statement
 	switch {
 	case p.reaped.isDue(l.name):
-		list = append(list, statement(rwReapAllSQL, name, p.judge(), p.now(0)))
+		list = append(list, statement(rwReapAllSQL, name, p.expiryCutoff(), p.now(0)))
 	case isReader:
-		list = append(list, statement(rwReapIntentsSQL, name, p.judge()))
+		list = append(list, statement(rwReapIntentsSQL, name, p.expiryCutoff()))
 	default:
-		list = append(list, statement(rwReapHoldersSQL, name, p.judge()))
+		list = append(list, statement(rwReapHoldersSQL, name, p.expiryCutoff()))
 	}
 	for _, h := range w.dead {
 		list = append(list, statement(rwReapOneSQL, name, engine.Text(h.kind), engine.Text(h.token), engine.Int(h.version)))

@@ -66,7 +66,7 @@ func (s *Schedule) Claim(ctx context.Context, due time.Time) (bool, error) {
 }
 
 // claim is Claim for a caller that waits as long as patience for the outcome.
-func (s *Schedule) claim(ctx context.Context, due time.Time, patience time.Duration) (bool, error) {
+func (s *Schedule) claim(ctx context.Context, due time.Time, waitLimit time.Duration) (bool, error) {
 	if due.Unix() < 0 || due.Year() > 9999 {
 		return false, invalid("due", "is not between 1970 and 9999")
 	}
@@ -74,23 +74,23 @@ func (s *Schedule) claim(ctx context.Context, due time.Time, patience time.Durat
 	claim := statement(claimSQL, engine.Text(s.name), engine.Int(due.UnixMicro()), engine.Text(rand.Text()), s.p.now(maxSkew))
 	s.watch.claiming(due)
 	stmts := []engine.Statement{claim}
-	if !s.alone() {
+	if !s.clocksMayDiffer() {
 		stmts = []engine.Statement{s.repair(maxSkew, 0, math.MaxInt64), claim}
 	}
 	callers := ctx
-	ctx, cancel := context.WithTimeout(ctx, patience)
+	ctx, cancel := context.WithTimeout(ctx, waitLimit)
 	defer cancel()
 	for unclear := false; ; {
 		res, err := s.p.do(ctx, op, s.name, stmts...)
 		if err == nil && len(stmts) > 1 {
-			s.repaired(&res[0])
+			s.logRepair(&res[0])
 		}
 		switch {
 		case err == nil && res[len(stmts)-1].RowsAffected > 0:
 			return true, nil
 		case err == nil && !unclear:
-			if s.alone() {
-				_, _, _ = s.look(ctx) // which repairs in the end
+			if s.clocksMayDiffer() {
+				_, _, _ = s.readFired(ctx) // which repairs in the end
 			}
 			return false, nil
 		case err == nil:
@@ -98,13 +98,13 @@ func (s *Schedule) claim(ctx context.Context, due time.Time, patience time.Durat
 			if err == nil && fired.Equal(due.Truncate(time.Microsecond)) {
 				return false, nil // another's: ours would have won again
 			}
-			return false, s.unknown(callers, op, errors.Join(err, errOvertaken))
+			return false, s.unknownOutcome(callers, op, errors.Join(err, errOvertaken))
 		case engine.OutcomeOf(err) == engine.NotApplied && !unclear:
 			return false, err
 		}
 		unclear = true
-		if !passing(err) || !retry.Sleep(ctx, jittered(100*time.Millisecond, 0.5)) {
-			return false, s.unknown(callers, op, err)
+		if !isTransient(err) || !retry.Sleep(ctx, jittered(100*time.Millisecond, 0.5)) {
+			return false, s.unknownOutcome(callers, op, err)
 		}
 	}
 }
@@ -113,7 +113,7 @@ var errOvertaken = errors.New("a later moment was claimed before the outcome of 
 
 // unknown is the failure of a claim that may have won. The last failure is told in words
 // only, since that one may not have been applied.
-func (s *Schedule) unknown(ctx context.Context, op string, last error) error {
+func (s *Schedule) unknownOutcome(ctx context.Context, op string, last error) error {
 	if e, ok := last.(*Error); ok {
 		last = e.Err
 	}
@@ -135,18 +135,18 @@ func (s *Schedule) repair(ahead time.Duration, first, last int64) engine.Stateme
 
 // alone reports whether other processes may go by another clock: that of an earlier leader of rqlite, or in release 0.12
 // their own.
-func (s *Schedule) alone() bool { return s.p.traits.OwnClock }
+func (s *Schedule) clocksMayDiffer() bool { return s.p.traits.OwnClock }
 
 // damaged reports whether the claimed moment is the work of a clock that was far ahead.
-func (s *Schedule) damaged(fired, now time.Time) bool {
-	if s.alone() {
+func (s *Schedule) needsRewind(fired, now time.Time) bool {
+	if s.clocksMayDiffer() {
 		return s.watch.observe(fired, now)
 	}
 	return fired.Sub(now) > maxSkew
 }
 
 // repaired logs what repair has found.
-func (s *Schedule) repaired(res *engine.Result) {
+func (s *Schedule) logRepair(res *engine.Result) {
 	if res.RowsAffected > 0 {
 		s.p.log.Warn("coordination: a clock was wrong: a moment far in the future had been claimed; the schedule goes on from now", "schedule", s.name)
 	}
@@ -156,13 +156,13 @@ func (s *Schedule) repaired(res *engine.Result) {
 // been claimed yet, it returns false, unless a [Runner] has recorded a starting point for a job of
 // this name. It then returns that time. Any error is an [*Error] that wraps the engine's error.
 func (s *Schedule) LastFired(ctx context.Context) (time.Time, bool, error) {
-	fired, _, err := s.look(ctx)
+	fired, _, err := s.readFired(ctx)
 	return fired, !fired.IsZero(), err
 }
 
 // look returns the latest moment that was claimed, or the zero time, and what time it is
 // by the engine's clock.
-func (s *Schedule) look(ctx context.Context) (fired, now time.Time, err error) {
+func (s *Schedule) readFired(ctx context.Context) (fired, now time.Time, err error) {
 	for {
 		res, err := s.p.read(ctx, "read schedule", s.name, statement(firedSQL, engine.Text(s.name), s.p.now(0)))
 		if err != nil {
@@ -170,41 +170,41 @@ func (s *Schedule) look(ctx context.Context) (fired, now time.Time, err error) {
 			return fired, now, err
 		}
 		row := res[0].Fields(0, 2)
-		us, ok := moment(row[0])
+		us, ok := parseUnixMicro(row[0])
 		now = time.UnixMicro(us).UTC()
 		if row[1].IsNull() && ok {
 			return fired, now, nil
 		}
-		us, ok2 := moment(row[1])
+		us, ok2 := parseUnixMicro(row[1])
 		if !ok || !ok2 {
 			return fired, now, &Error{"read schedule", s.name, errStored}
 		}
-		if fired := time.UnixMicro(us).UTC(); !s.damaged(fired, now) {
+		if fired := time.UnixMicro(us).UTC(); !s.needsRewind(fired, now) {
 			return fired, now, nil
 		}
 		if res, err = s.p.do(ctx, "repair schedule", s.name, s.repair(0, us, us)); err != nil {
 			return fired, now, err
 		}
-		s.repaired(&res[0])
+		s.logRepair(&res[0])
 	}
 }
 
 // moment returns a time in microseconds. It reports false for what is none: from there to the
 // present a schedule would count ticks for years.
-func moment(v engine.Value) (us int64, ok bool) {
+func parseUnixMicro(v engine.Value) (us int64, ok bool) {
 	const last = 253_402_300_799_999_999 // of the year 9999
 	us, ok = v.Int()
 	return us, ok && us >= 0 && us <= last
 }
 
 // begin is look for a schedule that begins now if it is new.
-func (s *Schedule) begin(ctx context.Context) (fired, now time.Time, err error) {
-	if fired, now, err = s.look(ctx); err != nil || !fired.IsZero() {
+func (s *Schedule) readOrCreate(ctx context.Context) (fired, now time.Time, err error) {
+	if fired, now, err = s.readFired(ctx); err != nil || !fired.IsZero() {
 		return fired, now, err
 	}
 	// Sending it twice does no harm: it only ever fills a gap.
 	if _, err = s.p.do(ctx, "begin schedule", s.name, statement(beginSQL, engine.Text(s.name), s.p.now(0))); err != nil {
 		return fired, now, err
 	}
-	return s.look(ctx)
+	return s.readFired(ctx)
 }

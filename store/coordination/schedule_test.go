@@ -107,7 +107,7 @@ func TestScheduleBeginsOnce(t *testing.T) {
 	bubble(t, func(f *fixture) {
 		s, start := f.schedule(f.p, "report"), time.Now()
 		for range 3 {
-			if fired, now, err := s.begin(f.ctx); err != nil || !fired.Equal(start) || !now.Equal(time.Now()) {
+			if fired, now, err := s.readOrCreate(f.ctx); err != nil || !fired.Equal(start) || !now.Equal(time.Now()) {
 				f.Errorf("began at %v, now %v, %v", fired, now, err)
 			}
 			after(time.Hour)

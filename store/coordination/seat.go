@@ -47,5 +47,5 @@ func (h *hold) pendingRelease() []engine.Statement {
 	if h == nil || h.isOver() {
 		return nil
 	}
-	return h.vacating(released)
+	return h.releaseStatements(released)
 }

@@ -62,11 +62,11 @@ type Slots struct {
 	begin  beginFunc
 	tasks  sync.WaitGroup // acquisitions, tenures and releases
 
-	mu      sync.Mutex
-	told    time.Time // when it was last said that slots were lost
-	running bool
-	mine    map[part]context.CancelCauseFunc // asks for a slot back; nil once it has
-	leaving map[*anchor][]*Slot              // wait for their release to be sent
+	mu         sync.Mutex
+	lossLogged time.Time // when it was last said that slots were lost
+	running    bool
+	heldParts  map[part]context.CancelCauseFunc // asks for a slot back; nil once it has
+	releasing  map[*anchor][]*Slot              // wait for their release to be sent
 }
 
 // forFleet is what only the fleet's worker can use.
@@ -123,8 +123,8 @@ func (p *Provider) Slots(name string, n int, o SlotsOptions) (*Slots, error) {
 		return nil, err
 	}
 	s := &Slots{
-		p: p, name: "~" + name, opts: o, n: n, lock: lock, locks: make(map[part]*Lock), mine: make(map[part]context.CancelCauseFunc),
-		leaving: make(map[*anchor][]*Slot),
+		p: p, name: "~" + name, opts: o, n: n, lock: lock, locks: make(map[part]*Lock), heldParts: make(map[part]context.CancelCauseFunc),
+		releasing: make(map[*anchor][]*Slot),
 	}
 	hidden.Of(&s.forFleet).Run = s.run
 	return s, nil
@@ -133,7 +133,7 @@ func (p *Provider) Slots(name string, n int, o SlotsOptions) (*Slots, error) {
 const slotsSQL = `SELECT name,token,version,lease_us,CASE WHEN deadline_us>?1 THEN 1 ELSE 0 END AS live,fence FROM quorate_locks WHERE name>=?2 AND name<?3`
 
 // errGivenBack is the cause of the context of a slot that others should have.
-var errGivenBack = fmt.Errorf("the slot is given back: %w", context.Canceled)
+var errHandover = fmt.Errorf("the slot is given back: %w", context.Canceled)
 
 // Run participates in the distribution of slots until ctx ends. It calls work in a new goroutine
 // for each slot that this process takes, and releases the slot when work returns.
@@ -179,7 +179,7 @@ func (s *Slots) run(ctx context.Context, begin beginFunc) error {
 	var member *ReadHeld
 	defer func() { // before the slots are free, so that the others know their new shares
 		if member != nil {
-			s.released(member.Release(context.WithoutCancel(ctx)))
+			s.logReleaseError(member.Release(context.WithoutCancel(ctx)))
 			s.p.slots.announce()
 		}
 	}()
@@ -201,7 +201,7 @@ func (s *Slots) run(ctx context.Context, begin beginFunc) error {
 			s.p.log.Warn("coordination: failed to rebalance slots; retrying until the database answers", "slots", s.name[1:], "error", err)
 		}
 		failing = err != nil
-		s.rest(ctx, member, failing)
+		s.awaitNextRound(ctx, member, failing)
 	}
 	return context.Cause(ctx)
 }
@@ -209,7 +209,7 @@ func (s *Slots) run(ctx context.Context, begin beginFunc) error {
 // dropAnchor ends the use of the anchor, which has ended or has no slots of this name any more.
 func (s *Slots) dropAnchor(ctx context.Context) {
 	if s.anchor != nil {
-		s.released(s.p.anchors.done(ctx, s.anchor))
+		s.logReleaseError(s.p.anchors.release(ctx, s.anchor))
 		s.anchor = nil
 	}
 }
@@ -218,7 +218,7 @@ func (s *Slots) dropAnchor(ctx context.Context) {
 func (s *Slots) join(ctx context.Context, member **ReadHeld) (err error) {
 	if s.anchor == nil || !s.anchor.Valid() {
 		s.dropAnchor(ctx)
-		if s.anchor, err = s.p.anchors.use(ctx, s.lock); err != nil {
+		if s.anchor, err = s.p.anchors.acquire(ctx, s.lock); err != nil {
 			return err
 		}
 	}
@@ -237,7 +237,7 @@ func (s *Slots) join(ctx context.Context, member **ReadHeld) (err error) {
 const auditIntervals = 15
 
 // rest waits until the next round is needed.
-func (s *Slots) rest(ctx context.Context, member *ReadHeld, failing bool) {
+func (s *Slots) awaitNextRound(ctx context.Context, member *ReadHeld, failing bool) {
 	poll := failing || s.roster.skewed()
 	share := s.roster.share(len(s.parts()))
 	_, members := s.roster.rank()
@@ -246,20 +246,20 @@ func (s *Slots) rest(ctx context.Context, member *ReadHeld, failing bool) {
 		name: s.name, epoch: s.roster.epoch, probed: s.roster.probed(),
 		due: func() bool {
 			untilAudit--
-			mustLook := poll || untilAudit < 0
-			if mustLook || ctx.Err() != nil || !member.Valid() {
+			mustRead := poll || untilAudit < 0
+			if mustRead || ctx.Err() != nil || !member.Valid() {
 				return true
 			}
 			s.mu.Lock()
 			defer s.mu.Unlock()
-			return s.kept() < share
+			return s.countHeld() < share
 		},
 	})
 }
 
 // readMembers brings the roster up to date.
 func (s *Slots) readMembers(ctx context.Context, member *ReadHeld) error {
-	res, processes, err := s.p.lookTogether(ctx, []engine.Statement{{SQL: epochSQL}, statement(memberRowsSQL, engine.Text(s.name), s.p.judge())})
+	res, processes, err := s.p.readInGroup(ctx, []engine.Statement{{SQL: epochSQL}, statement(memberRowsSQL, engine.Text(s.name), s.p.expiryCutoff())})
 	if err != nil {
 		return &Error{"look at slots", s.name[1:], err}
 	}
@@ -271,9 +271,9 @@ func (s *Slots) readMembers(ctx context.Context, member *ReadHeld) error {
 
 // kept counts the slots that this process holds or is taking, and is not giving back. It is
 // called with the lock held.
-func (s *Slots) kept() (n int) {
-	for _, giveBack := range s.mine {
-		if giveBack != nil {
+func (s *Slots) countHeld() (n int) {
+	for _, handOver := range s.heldParts {
+		if handOver != nil {
 			n++
 		}
 	}
@@ -287,11 +287,11 @@ func (s *Slots) balance(ctx context.Context) error {
 	}
 	parts := s.parts()
 	share := s.roster.share(len(parts))
-	missing := share - s.trim(parts, share)
+	missing := share - s.releaseSurplus(parts, share)
 	if missing == 0 && !s.roster.skewed() {
 		return nil
 	}
-	rows, processes, err := s.lookAtParts(ctx)
+	rows, processes, err := s.readParts(ctx)
 	if err != nil {
 		return &Error{"look at slots", s.name[1:], err}
 	}
@@ -306,20 +306,20 @@ func (s *Slots) balance(ctx context.Context) error {
 	defer s.mu.Unlock()
 	var free []part
 	for _, p := range parts {
-		if _, busy := s.mine[p]; busy {
+		if _, busy := s.heldParts[p]; busy {
 			continue
 		}
 		if s.locks[p] == nil {
 			s.locks[p] = &Lock{p: s.p, name: s.lockName(p), opts: s.lock}
 		}
 		row := rows[p]
-		expired := s.locks[p].seen.idle(row.token, row.version) >= row.lease || !row.live
+		expired := s.locks[p].seen.unchangedFor(row.token, row.version) >= row.lease || !row.live
 		if expired || missing > 0 && processes.dead(row.token) {
 			free = append(free, p)
 		}
 	}
 	if len(parts) > s.n {
-		free = s.lineUp(parts, free, rows)
+		free = s.orderByRank(parts, free, rows)
 	} else {
 		free = s.preferred(free)
 	}
@@ -328,7 +328,7 @@ func (s *Slots) balance(ctx context.Context) error {
 		if missing == 0 || s.holdsPartOf(p.slot) {
 			continue
 		}
-		s.mine[p] = func(error) {}
+		s.heldParts[p] = func(error) {}
 		missing--
 		s.locks[p].anchor = s.anchor
 		slot := &Slot{Number: p.slot, Abandoned: rows[p].token != "", part: p, lock: s.locks[p], anchor: s.anchor}
@@ -348,9 +348,9 @@ func (s *Slots) balance(ctx context.Context) error {
 
 // lookAtParts reads the rows of all parts. It frees all whose anchors have ended, also for members that
 // could not do so.
-func (s *Slots) lookAtParts(ctx context.Context) (map[part]lockRow, *liveness, error) {
+func (s *Slots) readParts(ctx context.Context) (map[part]lockRow, *liveness, error) {
 	first, last := s.lockRange()
-	res, processes, err := s.p.lookTogether(ctx, append(s.partsQuery(first, last), s.p.anchors.query()))
+	res, processes, err := s.p.readInGroup(ctx, append(s.partsQuery(first, last), s.p.anchors.query()))
 	if err != nil {
 		return nil, nil, err
 	}
@@ -364,7 +364,7 @@ func (s *Slots) lookAtParts(ctx context.Context) (map[part]lockRow, *liveness, e
 	if freed, err := s.p.anchors.reclaim(ctx, first, last, anchors, &res[1], processes); !freed {
 		return rows, processes, err
 	}
-	if res, processes, err = s.p.lookTogether(ctx, s.partsQuery(first, last)); err != nil {
+	if res, processes, err = s.p.readInGroup(ctx, s.partsQuery(first, last)); err != nil {
 		return nil, nil, err
 	}
 	return s.partRows(res), processes, nil
@@ -372,7 +372,7 @@ func (s *Slots) lookAtParts(ctx context.Context) (map[part]lockRow, *liveness, e
 
 // holdsPartOf keeps work from running twice at once for one number. It is called with the lock held.
 func (s *Slots) holdsPartOf(slot int) bool {
-	for p := range s.mine {
+	for p := range s.heldParts {
 		if p.slot == slot || p == bundle {
 			return true
 		}
@@ -381,19 +381,19 @@ func (s *Slots) holdsPartOf(slot int) bool {
 }
 
 // trim gives back all but the first of the parts, up to a share, and returns how many it keeps.
-func (s *Slots) trim(parts []part, share int) int {
+func (s *Slots) releaseSurplus(parts []part, share int) int {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	keep := make(map[part]bool)
 	for _, p := range parts {
-		if s.mine[p] != nil && len(keep) < share {
+		if s.heldParts[p] != nil && len(keep) < share {
 			keep[p] = true
 		}
 	}
-	for p, giveBack := range s.mine {
-		if giveBack != nil && !keep[p] {
-			giveBack(errGivenBack)
-			s.mine[p] = nil
+	for p, handOver := range s.heldParts {
+		if handOver != nil && !keep[p] {
+			handOver(errHandover)
+			s.heldParts[p] = nil
 		}
 	}
 	return len(keep)
@@ -420,7 +420,7 @@ func (s *Slots) lockName(p part) string { return s.name + "/" + p.String() }
 func (s *Slots) lockRange() (first, last string) { return s.name + "/0", s.name + "/:" }
 
 func (s *Slots) partsQuery(from, to string) []engine.Statement {
-	return []engine.Statement{statement(slotsSQL, s.p.judge(), engine.Text(from), engine.Text(to))}
+	return []engine.Statement{statement(slotsSQL, s.p.expiryCutoff(), engine.Text(from), engine.Text(to))}
 }
 
 // partRows reads the result of partsQuery. A part that was never taken has no row.
@@ -444,17 +444,17 @@ func (s *Slots) partRows(res []engine.Result) map[part]lockRow {
 func isSlot(lock string) bool { return lock[0] == '~' }
 
 // lost says that slots were lost, once for those that were lost together.
-func (s *Slots) lost() {
+func (s *Slots) logLoss() {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if now := time.Now(); now.Sub(s.told) > s.opts.Interval {
-		s.told = now
+	if now := time.Now(); now.Sub(s.lossLogged) > s.opts.Interval {
+		s.lossLogged = now
 		s.p.log.Warn("coordination: slots are lost, since their leases were not renewed in time", "slots", s.name[1:])
 	}
 }
 
 // released logs the failure of a release.
-func (s *Slots) released(err error) {
+func (s *Slots) logReleaseError(err error) {
 	if err != nil && !errors.Is(err, ErrNotHeld) {
 		s.p.log.Warn("coordination: failed to release a slot; its next owner must wait for the lease to expire", "slots", s.name[1:], "error", err)
 	}

@@ -22,7 +22,7 @@ func (s *Slots) parts() []part {
 	if hidden.Of(s).WantsBundle {
 		return []part{bundle}
 	}
-	return partsOf(s.n, s.count())
+	return partsOf(s.n, s.partCount())
 }
 
 // isAnyTaken reports whether a slot other than the bundle has a holder, live or dead. A process that is leaving holds
@@ -38,7 +38,7 @@ func isAnyTaken(rows map[part]lockRow) bool {
 
 // isOnlyMember reports whether this process is certainly the only live member.
 func (s *Slots) isOnlyMember(ctx context.Context) bool {
-	res, err := s.p.reads.do(ctx, "", "", []engine.Statement{statement(memberRowsSQL, engine.Text(s.name), s.p.judge())})
+	res, err := s.p.reads.do(ctx, "", "", []engine.Statement{statement(memberRowsSQL, engine.Text(s.name), s.p.expiryCutoff())})
 	if err != nil {
 		return false
 	}

@@ -29,7 +29,7 @@ func (s *Slots) adopt(ctx context.Context, slot *Slot) tenure {
 	held := slot.held
 	slot.Token = held.Token()
 	working, end := context.WithCancelCause(ctx)
-	unwatchLease := context.AfterFunc(held.Context(), func() { end(ErrLost); s.lost() })
+	unwatchLease := context.AfterFunc(held.Context(), func() { end(ErrLost); s.logLoss() })
 	unwatchAnchor := context.AfterFunc(slot.anchor.Context(), func() { held.end(ErrLost) })
 	s.tasks.Add(1)
 	done := func() {
@@ -46,10 +46,10 @@ func (s *Slots) adopt(ctx context.Context, slot *Slot) tenure {
 	slot.anchor.add(&tie{hold: &held.hold, slots: s})
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if s.mine[slot.part] == nil {
-		end(errGivenBack)
+	if s.heldParts[slot.part] == nil {
+		end(errHandover)
 	} else {
-		s.mine[slot.part] = end
+		s.heldParts[slot.part] = end
 	}
 	return tenure{slot, working, done}
 }
@@ -87,6 +87,6 @@ func (s *Slots) forget(slots ...*Slot) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	for _, slot := range slots {
-		delete(s.mine, slot.part)
+		delete(s.heldParts, slot.part)
 	}
 }

@@ -44,7 +44,7 @@ func (m member) updated(row []engine.Value, processes *liveness) member {
 	switch {
 	case remaining <= 0:
 		m.state = memberGone
-	case m.seen.idle(m.token, version) >= m.lease || processes.dead(m.token):
+	case m.seen.unchangedFor(m.token, version) >= m.lease || processes.dead(m.token):
 		m.state = memberDead
 	case stillSkewed || remaining > micros(m.lease+m.lease/16):
 		m.state = memberSkewed

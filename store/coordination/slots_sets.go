@@ -51,7 +51,7 @@ func (s *Slots) takeSet(ctx context.Context, slots []*Slot) {
 	// The key keeps the release below from overtaking the acquisition.
 	key := s.name
 	err := s.writeSet(ctx, key, statement(takeSetSQL[s.p.traits.Dialect],
-		ids, suffix, engine.Int(micros(s.lock.Lease)), s.p.now(s.lock.Lease), s.p.judge(), s.p.now(0)))
+		ids, suffix, engine.Int(micros(s.lock.Lease)), s.p.now(s.lock.Lease), s.p.expiryCutoff(), s.p.now(0)))
 	if engine.HeldUp(err) {
 		s.takeEach(ctx, slots)
 		return
@@ -76,8 +76,8 @@ func (s *Slots) takeSet(ctx context.Context, slots []*Slot) {
 func (s *Slots) undoSet(ctx context.Context, key string, slots []*Slot) {
 	clean := slices.DeleteFunc(slices.Clone(slots), func(slot *Slot) bool { return slot.Abandoned })
 	abandoned := slices.DeleteFunc(slices.Clone(slots), func(slot *Slot) bool { return !slot.Abandoned })
-	s.released(s.vacateSet(ctx, key, vacateRows, clean))
-	s.released(s.vacateSet(ctx, key, abandonRows, abandoned))
+	s.logReleaseError(s.vacateSet(ctx, key, vacateRows, clean))
+	s.logReleaseError(s.vacateSet(ctx, key, abandonRows, abandoned))
 	s.forget(slots...)
 }
 
@@ -104,7 +104,7 @@ func (s *Slots) beginGranted(ctx context.Context, slots []*Slot, rows map[part]l
 			s.forget(slot)
 			continue
 		}
-		s.p.keep(&held.hold, sent)
+		s.p.keepAlive(&held.hold, sent)
 		t := s.adopt(ctx, slot)
 		if mayOverlap {
 			s.tasks.Go(func() { s.checkAndBegin(t) })
@@ -119,37 +119,37 @@ const releaseWait = 10 * time.Millisecond
 
 // release ends a slot's lease for its holder, and frees its row in the background.
 func (s *Slots) release(slot *Slot) {
-	if isOver := slot.held.beginLeaving() != nil; isOver {
+	if isOver := slot.held.beginRelease() != nil; isOver {
 		s.forget(slot)
 		return
 	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.leaving[slot.anchor] = append(s.leaving[slot.anchor], slot)
-	if len(s.leaving[slot.anchor]) > 1 {
+	s.releasing[slot.anchor] = append(s.releasing[slot.anchor], slot)
+	if len(s.releasing[slot.anchor]) > 1 {
 		return
 	}
 	// Both Run and the provider's Close wait for a release that has begun.
 	s.tasks.Add(1)
 	isOpen := s.p.spawn(func(sending context.Context) {
 		defer s.tasks.Done()
-		s.releaseSet(sending, s.gatherLeaving(slot.anchor))
+		s.releaseSet(sending, s.collectReleases(slot.anchor))
 	})
 	if !isOpen {
 		go func() {
 			defer s.tasks.Done()
-			s.finishRelease(unsent(ErrClosed), s.gatherLeaving(slot.anchor)...)
+			s.finishRelease(unsent(ErrClosed), s.collectReleases(slot.anchor)...)
 		}()
 	}
 }
 
 // gatherLeaving returns the next set of an anchor's slots to release.
-func (s *Slots) gatherLeaving(a *anchor) []*Slot {
+func (s *Slots) collectReleases(a *anchor) []*Slot {
 	time.Sleep(releaseWait)
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	slots := s.leaving[a]
-	delete(s.leaving, a)
+	slots := s.releasing[a]
+	delete(s.releasing, a)
 	return slots
 }
 
@@ -170,7 +170,7 @@ func (s *Slots) releaseSet(ctx context.Context, slots []*Slot) {
 // finishRelease ends the holds even if their release has failed. The anchor's next renewal then frees the tied rows as
 // strays, and the other rows expire.
 func (s *Slots) finishRelease(err error, slots ...*Slot) {
-	s.released(err)
+	s.logReleaseError(err)
 	for _, slot := range slots {
 		slot.held.end(ErrNotHeld)
 	}
@@ -184,12 +184,12 @@ func (s *Slots) vacateSet(ctx context.Context, key, update string, slots []*Slot
 		return nil
 	}
 	ids, suffix := packTokens(holdsOf(slots))
-	return s.writeSet(ctx, key, statement(update+fromPacked[s.p.traits.Dialect]+` AND deadline_us>?3`, ids, suffix, s.p.judge()))
+	return s.writeSet(ctx, key, statement(update+fromPacked[s.p.traits.Dialect]+` AND deadline_us>?3`, ids, suffix, s.p.expiryCutoff()))
 }
 
 // writeSet sends a statement for a set, and repeats it while its outcome is unknown.
 func (s *Slots) writeSet(ctx context.Context, key string, stmt engine.Statement) error {
-	return persist(ctx, s.p.limit, func(ctx context.Context) error {
+	return resendUntilDefinite(ctx, s.p.limit, func(ctx context.Context) error {
 		set := &operation{order: "lock " + s.name + "/", payload: payload{stmts: []engine.Statement{stmt}}, isSet: true}
 		return s.p.writes.doOperation(ctx, key, set).err
 	})

@@ -60,7 +60,7 @@ func TestSlotsMoveInOneStatement(t *testing.T) {
 func TestSetLeavesOutASlotThatAnotherHasJustTaken(t *testing.T) {
 	inBubble(t, func(f *fixture) {
 		f.tap.atFirstSet(func(engine.Statement) error {
-			_, err := f.tap.Engine.Exec(f.ctx, []engine.Statement{f.p.lockAcquire("~orders/2", "theirs", time.Hour, never)})
+			_, err := f.tap.Engine.Exec(f.ctx, []engine.Statement{f.p.lockAcquire("~orders/2", "theirs", time.Hour, noRevision)})
 			return err
 		})
 		o := newOwners(f.T)
@@ -137,7 +137,7 @@ func TestReleaseWaitsOnlyBrieflyForBusySlots(t *testing.T) {
 
 func TestSetThatCannotBeConfirmedStaysAbandoned(t *testing.T) {
 	inBubble(t, func(f *fixture) {
-		_, err := f.tap.Engine.Exec(f.ctx, []engine.Statement{f.p.lockAcquire("~orders/1", "dead", time.Second, never)})
+		_, err := f.tap.Engine.Exec(f.ctx, []engine.Statement{f.p.lockAcquire("~orders/1", "dead", time.Second, noRevision)})
 		f.ok(err)
 		after(2 * time.Second)
 		f.tap.atFirstSet(func(engine.Statement) error { f.tap.blind(errDown); return nil })

@@ -84,7 +84,7 @@ func (s *Slot) Has(key string) bool {
 }
 
 // count returns how many parts there should be.
-func (s *Slots) count() int {
+func (s *Slots) partCount() int {
 	if s.opts.Split {
 		_, members := s.roster.rank()
 		return max(s.n, members)
@@ -94,7 +94,7 @@ func (s *Slots) count() int {
 
 // lineUp orders the free parts when each member gets one. Those who have none choose by rank, so they
 // rarely want the same.
-func (s *Slots) lineUp(parts, free []part, rows map[part]lockRow) []part {
+func (s *Slots) orderByRank(parts, free []part, rows map[part]lockRow) []part {
 	served := make(map[string]bool)
 	for _, p := range parts {
 		if !slices.Contains(free, p) {
@@ -124,14 +124,14 @@ func isAnyFractionTaken(rows map[part]lockRow) bool {
 // awaitOverlapping waits until nobody holds a part that overlaps one which this process has just
 // locked, and reports whether a holder had died. Of two who lock such parts, at least the second sees
 // the first. If both wait they count the members differently, which ends with the next round.
-func (s *Slots) awaitOverlapping(ctx context.Context, mine part) (abandoned bool, err error) {
-	whole := s.lockName(part{slot: mine.slot})
+func (s *Slots) awaitOverlapping(ctx context.Context, locked part) (abandoned bool, err error) {
+	whole := s.lockName(part{slot: locked.slot})
 	res, err := s.p.reads.do(ctx, "", "", s.partsQuery(whole, whole+"/")) // the slash follows the dot
 	if err != nil {
 		return false, err
 	}
 	for p, row := range s.partRows(res) {
-		if p == mine || !p.overlaps(mine) || row.token == "" {
+		if p == locked || !p.overlaps(locked) || row.token == "" {
 			continue
 		}
 		l := &Lock{p: s.p, name: s.lockName(p), opts: s.lock}
@@ -147,7 +147,7 @@ func (s *Slots) awaitOverlapping(ctx context.Context, mine part) (abandoned bool
 		last, err := s.p.lockRow(ctx, l.name)
 		mayHaveDied := err != nil || before.token != "" && last.released == before.released
 		abandoned = abandoned || mayHaveDied
-		s.released(held.Release(context.WithoutCancel(ctx)))
+		s.logReleaseError(held.Release(context.WithoutCancel(ctx)))
 	}
 	return abandoned, nil
 }

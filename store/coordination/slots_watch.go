@@ -127,12 +127,12 @@ func (w *slotWatch) probe(ctx context.Context, waiters []*slotWaiter) (epoch int
 		for _, m := range s.probed {
 			if !slices.ContainsFunc(probed, m.alike) {
 				probed = append(probed, m)
-				stmts = append(stmts, statement(memberRowSQL, engine.Text(s.name), w.p.judge(), engine.Text(m.token)))
+				stmts = append(stmts, statement(memberRowSQL, engine.Text(s.name), w.p.expiryCutoff(), engine.Text(m.token)))
 			}
 		}
 	}
 	// A stale probe only causes a needless round, or delays one by an interval.
-	res, processes, err := w.p.lookTogether(enginectx.Poll.Mark(ctx), stmts)
+	res, processes, err := w.p.readInGroup(enginectx.Poll.Mark(ctx), stmts)
 	if err != nil {
 		return 0, false // the rounds report it
 	}

@@ -99,7 +99,7 @@ func (p *Provider) sweepCaches(ctx context.Context) (more bool, err error) {
 		if row := ended[0].Fields(i, 3); row[2] == engine.Int(0) {
 			remove(sweepTombstoneSQL, row)
 		} else {
-			remove(sweepValueSQL, row, p.now(tombstone))
+			remove(sweepValueSQL, row, p.now(tombstoneLife))
 		}
 	}
 	for i := range ended[1].Len() {
@@ -107,7 +107,7 @@ func (p *Provider) sweepCaches(ctx context.Context) (more bool, err error) {
 		remove(sweepTagSQL, row, row[2])
 	}
 	for space, stmts := range removals {
-		res, err := p.doBulk(ctx, "sweep cache", space, slices.Insert(stmts, 0, beginCache(space, 0))...)
+		res, err := p.doBulk(ctx, "sweep cache", space, slices.Insert(stmts, 0, beginCacheWrite(space, 0))...)
 		if err != nil {
 			return false, err
 		}

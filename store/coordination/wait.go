@@ -16,18 +16,18 @@ import (
 // queue holds those in this process who wait for the same thing, first come, first
 // served: only the first of them asks the database. It is guarded by Provider.mu.
 type queue struct {
-	turns []*turn
-	met   obstacle
+	waiters []*waiter
+	last    lastResult
 }
 
 // obstacle is what was in the way last.
-type obstacle struct {
+type lastResult struct {
 	held    bool  // by another, when the database last answered
-	trouble error // why it has not answered since
+	lastErr error // why it has not answered since
 	fence   int64 // the first fencing token that the queue has seen since it was last served, or 0
 }
 
-type turn struct {
+type waiter struct {
 	first chan struct{} // closed when it is the first
 	wake  chan struct{} // gets a value when a holder in this process has released
 
@@ -39,27 +39,27 @@ func (p *Provider) dismissFollowers(key string) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	q := p.waiting[key]
-	for _, t := range q.turns[1:] {
+	for _, t := range q.waiters[1:] {
 		t.isDismissed = true
 		close(t.first)
 	}
-	q.turns = q.turns[:1]
+	q.waiters = q.waiters[:1]
 }
 
-func (p *Provider) stepOut(key string, t *turn) {
+func (p *Provider) leaveQueue(key string, t *waiter) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	if t.isDismissed {
 		return
 	}
 	q := p.waiting[key]
-	i := slices.Index(q.turns, t)
-	q.turns = slices.Delete(q.turns, i, i+1)
+	i := slices.Index(q.waiters, t)
+	q.waiters = slices.Delete(q.waiters, i, i+1)
 	switch {
-	case len(q.turns) == 0:
+	case len(q.waiters) == 0:
 		delete(p.waiting, key)
 	case i == 0:
-		close(q.turns[0].first)
+		close(q.waiters[0].first)
 	}
 }
 
@@ -68,7 +68,7 @@ func (p *Provider) wakeFirst(key string) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	if q := p.waiting[key]; q != nil {
-		bell.Ring(q.turns[0].wake)
+		bell.Ring(q.waiters[0].wake)
 	}
 }
 
@@ -82,16 +82,16 @@ type contender struct {
 	// is then granted again.
 	try func(ctx context.Context) (granted bool, err error)
 	// look reports whether it makes sense to try now.
-	look func(ctx context.Context) (ready bool, err error)
+	poll func(ctx context.Context) (ready bool, err error)
 	// withdraw gives back, in the background, what tries may have got: those that
 	// were not answered, or, if leaves is true, also those that were refused.
-	withdraw func()
-	leaves   bool
+	abandon           func()
+	refusalLeavesRows bool
 	// together lets the first try go ahead of the queue, and the whole queue follow its first: many may be granted.
-	together bool
+	skipsQueue bool
 
-	obstacle
-	turn       *turn
+	lastResult
+	waiter     *waiter
 	refused    bool // a try was answered
 	unanswered bool // a try was sent and not answered
 	follows    bool // the first of its queue has just been granted
@@ -107,30 +107,30 @@ func (c *contender) isOvertaken(fence int64) bool {
 const jitter = 0.1
 
 // persistence says for how long a contender tries.
-type persistence uint8
+type waitMode uint8
 
 const (
-	once          persistence = iota // until it meets a holder or an outage
-	untilAnswered                    // until it meets a holder, or its context ends
-	untilFree                        // until its context ends
+	tryOnce       waitMode = iota // until it meets a holder or an outage
+	untilAnswered                 // until it meets a holder, or its context ends
+	untilFree                     // until its context ends
 )
 
 // contend tries for as long as it is told to. Before it gives up because of a holder, it looks
 // whether that holder is still there. A request whose answer was lost is sent again.
-func (c *contender) contend(ctx context.Context, how persistence) (err error) {
+func (c *contender) contend(ctx context.Context, how waitMode) (err error) {
 	wait := how == untilFree
-	if wait && !c.together {
+	if wait && !c.skipsQueue {
 		if err := c.queueUp(ctx); err != nil {
 			return err
 		}
 	}
 	defer func() {
-		if c.turn != nil {
-			c.p.stepOut(c.queue, c.turn)
+		if c.waiter != nil {
+			c.p.leaveQueue(c.queue, c.waiter)
 		}
-		mayHaveLeftRows := c.unanswered || c.refused && c.leaves
+		mayHaveLeftRows := c.unanswered || c.refused && c.refusalLeavesRows
 		if err != nil && mayHaveLeftRows {
-			c.withdraw()
+			c.abandon()
 		}
 	}()
 	if c.held { // perhaps by the one before it, which will wake it
@@ -139,11 +139,11 @@ func (c *contender) contend(ctx context.Context, how persistence) (err error) {
 		}
 	}
 	began := time.Now()
-	for looked := false; ; {
+	for polled := false; ; {
 		granted, err := c.try(ctx)
-		c.heard(ctx, true, err)
+		c.recordResult(ctx, true, err)
 		if granted {
-			if c.together && c.turn != nil {
+			if c.skipsQueue && c.waiter != nil {
 				c.p.dismissFollowers(c.queue)
 			}
 			return nil
@@ -155,24 +155,24 @@ func (c *contender) contend(ctx context.Context, how persistence) (err error) {
 		resend := outcome != engine.NotApplied || held
 		switch {
 		case err == nil && !wait:
-			if !looked {
-				looked = true
-				if ready, err := c.look(ctx); ready && err == nil {
+			if !polled {
+				polled = true
+				if ready, err := c.poll(ctx); ready && err == nil {
 					c.held = false
 					continue
 				}
 			}
 			return ErrWouldBlock
-		case err == nil && c.turn == nil:
+		case err == nil && c.waiter == nil:
 			if err := c.queueUp(ctx); err != nil {
 				return err
 			}
 			continue
 		case err == nil:
-		case how != once && ctx.Err() != nil:
-			return gaveUp(ctx, c.trouble)
-		case !passing(err), how == once && (!resend || time.Since(began) > c.p.limit):
-			return c.trouble
+		case how != tryOnce && ctx.Err() != nil:
+			return waitError(ctx, c.lastErr)
+		case !isTransient(err), how == tryOnce && (!resend || time.Since(began) > c.p.limit):
+			return c.lastErr
 		case resend:
 			pause = resendPause
 		}
@@ -185,7 +185,7 @@ func (c *contender) contend(ctx context.Context, how persistence) (err error) {
 // queueUp waits until the caller is the first in its queue or is dismissed, and learns what the one
 // before it has met; or ctx ends, and it returns an error.
 func (c *contender) queueUp(ctx context.Context) error {
-	p, t := c.p, &turn{first: make(chan struct{}), wake: make(chan struct{}, 1)}
+	p, t := c.p, &waiter{first: make(chan struct{}), wake: make(chan struct{}, 1)}
 	p.mu.Lock()
 	q := p.waiting[c.queue]
 	if q == nil {
@@ -196,22 +196,22 @@ func (c *contender) queueUp(ctx context.Context) error {
 		p.waiting[c.queue] = q
 		close(t.first)
 	}
-	q.turns = append(q.turns, t)
+	q.waiters = append(q.waiters, t)
 	p.mu.Unlock()
 	select {
 	case <-t.first:
 	case <-ctx.Done():
 	}
 	p.mu.Lock()
-	c.held, c.trouble, c.fence = c.held || q.met.held, q.met.trouble, q.met.fence
+	c.held, c.lastErr, c.fence = c.held || q.last.held, q.last.lastErr, q.last.fence
 	c.follows = t.isDismissed
 	p.mu.Unlock()
 	if ctx.Err() != nil {
-		p.stepOut(c.queue, t)
-		return gaveUp(ctx, c.trouble)
+		p.leaveQueue(c.queue, t)
+		return waitError(ctx, c.lastErr)
 	}
 	if !c.follows {
-		c.turn = t
+		c.waiter = t
 	}
 	return nil
 }
@@ -220,12 +220,12 @@ func (c *contender) queueUp(ctx context.Context) error {
 // takes the place of the look.
 func (c *contender) await(ctx context.Context, pause time.Duration) error {
 	var wake chan struct{}
-	if c.turn != nil {
-		wake = c.turn.wake
+	if c.waiter != nil {
+		wake = c.waiter.wake
 	}
 	for {
 		t := time.NewTimer(jittered(pause, jitter))
-		ready := c.trouble != nil
+		ready := c.lastErr != nil
 		select {
 		case <-t.C:
 		case <-wake: // it was released just now
@@ -234,50 +234,50 @@ func (c *contender) await(ctx context.Context, pause time.Duration) error {
 		}
 		t.Stop()
 		if ctx.Err() != nil {
-			return gaveUp(ctx, c.trouble)
+			return waitError(ctx, c.lastErr)
 		}
 		if ready {
 			return nil
 		}
-		ready, err := c.look(ctx)
-		c.heard(ctx, !ready, err)
+		ready, err := c.poll(ctx)
+		c.recordResult(ctx, !ready, err)
 		if ready && err == nil {
 			return nil
 		}
-		if err != nil && !passing(err) {
-			return c.trouble
+		if err != nil && !isTransient(err) {
+			return c.lastErr
 		}
 		pause = c.pause
 	}
 }
 
 // heard notes what a request has met: a holder, none, or an error.
-func (c *contender) heard(ctx context.Context, held bool, err error) {
+func (c *contender) recordResult(ctx context.Context, held bool, err error) {
 	c.unanswered = c.unanswered || err != nil && engine.OutcomeOf(err) != engine.NotApplied
-	knowsObstacle := c.held || c.trouble != nil
+	hasResult := c.held || c.lastErr != nil
 	switch {
 	case err == nil:
-		c.held, c.trouble = held, nil
-	case ctx.Err() != nil && !errors.Is(err, engine.ErrUnavailable) && knowsObstacle:
+		c.held, c.lastErr = held, nil
+	case ctx.Err() != nil && !errors.Is(err, engine.ErrUnavailable) && hasResult:
 		// The request was cut off, which says nothing new.
 	case c.unanswered:
-		c.trouble = doubtful(err)
+		c.lastErr = asUnknownOutcome(err)
 	default:
-		c.trouble = err
+		c.lastErr = err
 	}
-	if c.turn != nil {
+	if c.waiter != nil {
 		c.p.mu.Lock()
-		c.p.waiting[c.queue].met = c.obstacle
+		c.p.waiting[c.queue].last = c.lastResult
 		c.p.mu.Unlock()
 	}
 }
 
 // gaveUp returns the error of a wait that ended with ctx. Trouble is what kept the
 // latest requests from an answer, or nil if there was a holder.
-func gaveUp(ctx context.Context, trouble error) error {
+func waitError(ctx context.Context, lastErr error) error {
 	switch {
-	case trouble != nil:
-		return fmt.Errorf("%w; the last attempt failed: %w", retry.Ended(ctx), trouble)
+	case lastErr != nil:
+		return fmt.Errorf("%w; the last attempt failed: %w", retry.Ended(ctx), lastErr)
 	case errors.Is(ctx.Err(), context.DeadlineExceeded):
 		return ErrTimeout
 	}

@@ -12,15 +12,15 @@ import (
 
 // Once slots are tied, a renewal writes only the anchor and one membership for each name: see renew_counted.go.
 
-// anchor is the one lease that stands for all slots of a provider whose leases have the same length.
-// Package lease has the format of the rows.
+// anchor is a single lease that covers all slots of a provider whose leases have the same length, so that a renewal
+// need not write a row for each slot. Package lease defines the format of the rows.
 //
-// A slot is taken with a deadline of its own, and its first renewal ties it to the anchor. The holder
-// counts on a slot only while the anchor is valid too, and never unties one. So a tie does no harm,
-// whenever its request arrives. Others free a tied slot only once the anchor's row is gone.
+// A slot is acquired with a deadline of its own, and its first renewal ties it to the anchor. The holder relies on a
+// slot only while the anchor is valid too, and never unties a slot. A request that ties a slot is therefore harmless,
+// however late it arrives. Other processes free a tied slot only after the anchor's row has been deleted.
 type anchor struct {
 	*ReadHeld
-	users int // calls of Slots.Run; guarded by anchors.mu
+	users int // the number of calls of Slots.Run that use the anchor; guarded by anchors.mu
 
 	lastSerial atomic.Int64
 
@@ -29,20 +29,21 @@ type anchor struct {
 	renewals int
 }
 
-// tie is a slot that is held under an anchor, or was and may still be in its row.
+// tie records a slot that is held under an anchor. It remains after the hold has ended, for as long as the slot's row
+// may still be tied.
 type tie struct {
 	hold   *hold
 	slots  *Slots
-	tiedAt atomic.Pointer[time.Time] // when the row was first seen to be tied
+	tiedAt atomic.Pointer[time.Time] // when the slot's row was first seen to be tied, or nil
 }
 
-// tied reports whether the hold is renewed by way of its anchor.
+// isTied reports whether the hold's row is known to be tied, so that the anchor's renewals cover it.
 func (h *hold) isTied() bool {
 	t := h.tie.Load()
 	return t != nil && t.tiedAt.Load() != nil
 }
 
-// toTie reports whether a renewal should tie the hold to its anchor.
+// wantsTie reports whether a renewal of the hold should tie it to its anchor.
 func (h *hold) wantsTie() bool { return h.tie.Load() != nil }
 
 // slotToken returns a new token for a slot. It is unique because the anchor's token is.
@@ -50,7 +51,7 @@ func (a *anchor) slotToken() string {
 	return serial(a.lastSerial.Add(1)).id() + "/" + a.token
 }
 
-// add lets the anchor stand for a slot that has one of its tokens.
+// add registers a slot whose token came from slotToken, so that the slot's next renewal ties it to the anchor.
 func (a *anchor) add(t *tie) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
@@ -58,17 +59,17 @@ func (a *anchor) add(t *tie) {
 	t.hold.tie.Store(t)
 }
 
-// anchors are those of a provider, and what it has seen of the others'.
+// anchors holds a provider's own anchors, and its view of the anchors of other providers.
 type anchors struct {
 	p         *Provider
-	acquiring chan struct{} // full while one is being acquired
+	acquiring chan struct{} // a mutex whose wait can be cancelled; full while acquire runs
 
 	mu      sync.Mutex
 	byLease map[time.Duration]*anchor
 	seen    roster
 }
 
-// use returns a valid anchor, for which the caller has to call done.
+// acquire returns a valid anchor with the lease of opts, and creates one if necessary. The caller must call release.
 func (as *anchors) acquire(ctx context.Context, opts LockOptions) (*anchor, error) {
 	select {
 	case as.acquiring <- struct{}{}:
@@ -79,7 +80,7 @@ func (as *anchors) acquire(ctx context.Context, opts LockOptions) (*anchor, erro
 	if a := as.addUser(opts.Lease); a != nil {
 		return a, nil
 	}
-	opts.KeepAlive = false // not before the renewer can tell it from a member
+	opts.KeepAlive = false // renewals start below, once held.anchor distinguishes the hold from a membership
 	held, err := (&RWLock{p: as.p, name: lease.AnchorName, opts: opts}).AcquireRead(ctx)
 	if err != nil {
 		return nil, err
@@ -93,7 +94,7 @@ func (as *anchors) acquire(ctx context.Context, opts LockOptions) (*anchor, erro
 	return a, nil
 }
 
-// share adds a user to the anchor with this lease, if there is a valid one.
+// addUser adds a user to the anchor with this lease, and returns that anchor. It returns nil if there is no valid one.
 func (as *anchors) addUser(lease time.Duration) *anchor {
 	as.mu.Lock()
 	defer as.mu.Unlock()
@@ -105,7 +106,8 @@ func (as *anchors) addUser(lease time.Duration) *anchor {
 	return a
 }
 
-// done releases the anchor if this was its last user, who must hold no slot under it any more.
+// release removes a user from the anchor, and releases the anchor's lease if that was the last user. The user must no
+// longer hold any slot under the anchor.
 func (as *anchors) release(ctx context.Context, a *anchor) error {
 	as.mu.Lock()
 	a.users--

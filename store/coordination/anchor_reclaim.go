@@ -9,9 +9,9 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// Tied slots are taken over in two writes. The first deletes their anchor by the rules for any lease,
-// and so is ordered with its renewals. The second lets the slots expire. Their tokens stay, which tells
-// the next holder that they were abandoned.
+// Tied slots are taken over in two writes. The first deletes their anchor's row under the same conditions as any other
+// lease, so it is ordered with the anchor's renewals. The second marks the slots as expired. It leaves their tokens in
+// the rows, so that the next holder sees that the slots were abandoned.
 const (
 	endAnchorSQL = `DELETE FROM quorate_rwlock_holders WHERE ` + lease.IsAnchor + ` AND token=?1 AND (deadline_us<=?2 OR version=?3)`
 	slotsOfEnded = slotsOfAnchor + ` AND ` + lease.IsTied +
@@ -26,7 +26,7 @@ var reclaimSQL = [...]string{
 
 var tiedLease, _ = strconv.ParseInt(lease.TiedLease, 10, 64)
 
-// anchor returns the token of the anchor that the row of a slot is tied to.
+// anchor returns the token of the anchor to which a slot's row is tied. It returns false if the row is not tied.
 func (r lockRow) anchor() (token string, tied bool) {
 	if !r.live || r.lease.Microseconds() != tiedLease || len(r.token) <= lease.IDLength {
 		return "", false
@@ -39,8 +39,9 @@ func (as *anchors) query() engine.Statement {
 	return statement(memberRowsSQL, engine.Text(lease.AnchorName), as.p.expiryCutoff())
 }
 
-// reclaim frees the slots with names from first to last that are tied to one of the anchors with these
-// tokens, if the result of query shows that it has ended. It reports whether there was such an anchor.
+// reclaim frees slots whose anchors have ended. It considers the slots with names from first to last, and the anchors
+// with the given tokens. rows is the result of [anchors.query], and shows which anchors have ended. reclaim returns
+// true if at least one had ended and both writes succeeded.
 func (as *anchors) reclaim(ctx context.Context, first, last string, tokens []string, rows *engine.Result, processes *liveness) (bool, error) {
 	slices.Sort(tokens)
 	var end, free []engine.Statement
@@ -67,7 +68,7 @@ func (as *anchors) reclaim(ctx context.Context, first, last string, tokens []str
 	return err == nil, err
 }
 
-// reclaimOne is reclaim for one slot.
+// reclaimOne reads the anchors, and then calls reclaim for a single slot and its anchor.
 func (as *anchors) reclaimOne(ctx context.Context, name, anchor string) (bool, error) {
 	res, processes, err := as.p.readInGroup(ctx, []engine.Statement{as.query()})
 	if err != nil {

@@ -10,13 +10,13 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// The renewal of an anchor also checks which slots are tied to it. So the holder learns as soon as
-// with a lease for each if a row is no longer its own, as after a rollback of the database. And it
-// finds rows that it no longer holds, which nobody else would free.
+// The renewal of an anchor also checks which slots are tied to it. If a slot's row no longer belongs to the holder, as
+// after a rollback of the database, the holder thus finds out as soon as it would with a lease for each slot. The check
+// also finds strays: rows that are still tied although their holds have ended. No other process would free them.
 //
-// The counted renewal changes the row only if the list is as expected. Otherwise an ordinary one
-// follows, and a read of the list. RETURNING cannot carry it: rqlite answers with rows only if its own
-// parser understands the statement.
+// The counted renewal changes the anchor's row only if the tied slots are the expected ones. Otherwise an ordinary
+// renewal follows, and then a read of the tied slots. RETURNING cannot replace that read, because rqlite returns rows
+// only if its own parser understands the statement.
 
 const (
 	anchorRenewSQL = `UPDATE quorate_rwlock_holders SET version=version+1,deadline_us=lease_us+?4 WHERE ` + lease.IsAnchor +
@@ -30,25 +30,26 @@ const (
 // statement reads all slots with names from ?1 to ?2.
 var freeStraysSQL = [...]string{
 	engine.SQLite: expireSlotsWhere + slotsOfAnchor + ` AND ` + lease.SlotID + ` IN (SELECT value FROM json_each(?4))`,
-	// IS TRUE makes the planner hash the ids. As a join, it might go through all of them for each row.
-	// A row that another transaction has locked is skipped, or it would keep all the other slots from being freed.
+	// IS TRUE makes the planner hash the ids. As a join, it might scan all ids for each row. A row that another
+	// transaction has locked is skipped, because it would otherwise prevent all the other slots from being freed.
 	engine.PostgreSQL: expireSlotsWhere + `name=ANY(ARRAY(SELECT name FROM quorate_locks WHERE ` + slotsOfAnchor +
 		` AND (` + lease.SlotID + ` IN (SELECT json_array_elements_text(CAST(?4 AS json)))) IS TRUE FOR NO KEY UPDATE SKIP LOCKED))`,
 }
 
-// The names of all slots lie between these.
+// The names of all slots sort between these two bounds.
 const firstSlot, lastSlot = "~0", "~~"
 
 const (
-	// rangeFrom is the number of slots of a name from which one range is cheaper than a look at each.
+	// rangeFrom is the number of slots of one name from which scanning a range is cheaper than a lookup for each slot.
 	rangeFrom = 16
-	// auditRenewals is how many renewals pass between two that read all slots.
+	// auditRenewals is how often a renewal scans all slots instead of the expected ranges: once in this many renewals.
 	auditRenewals = 12
 )
 
 var allSlots = map[string]string{firstSlot: lastSlot}
 
-// countedRenewal returns the statement that renews the anchor if its slots are as expected.
+// countedRenewal returns the statement that renews the anchor only if the slots that are tied to it in the database are
+// exactly those that this process holds. Its last argument is the bitmap of those slots.
 func (a *anchor) countedRenewal() engine.Statement {
 	a.mu.Lock()
 	defer a.mu.Unlock()
@@ -72,7 +73,9 @@ func jsonText(object map[string]string) engine.Value {
 	return engine.Text(string(text))
 }
 
-// renewedBy goes on after a statement that was sent at the moment sent has renewed the anchor.
+// afterRenewal updates the anchor's slots after stmt, which was sent at the time sent, has renewed the anchor. A
+// counted renewal has already confirmed its bitmap. After an ordinary renewal, afterRenewal reads the tied slots in the
+// background. If that read fails, it schedules an early renewal.
 func (a *anchor) afterRenewal(stmt engine.Statement, sent time.Time) {
 	if !stmt.Returning {
 		a.reconcileTies(sent, stmt.Args[len(stmt.Args)-1])
@@ -91,7 +94,8 @@ func (a *anchor) afterRenewal(stmt engine.Statement, sent time.Time) {
 	})
 }
 
-// ranges covers the slots of all ties. It is called with the lock held.
+// ranges returns ranges of lock names that cover the slots of all ties, as a map from each range's first name to its
+// last. The caller must hold a.mu.
 func (a *anchor) ranges() map[string]string {
 	names := make(map[string][]string)
 	for _, t := range a.ties {
@@ -111,7 +115,8 @@ func (a *anchor) ranges() map[string]string {
 	return ranges
 }
 
-// listed takes the bitmap of the slots that were tied to the anchor after the moment sent.
+// reconcileTies compares the anchor's ties with a bitmap of the slots that the database showed as tied after the time
+// sent. It extends the holds that are in the bitmap, ends those that should be in it but are not, and frees the strays.
 func (a *anchor) reconcileTies(sent time.Time, bitmap engine.Value) {
 	text, _ := bitmap.Text()
 	strays := parseBitmap(text)
@@ -127,12 +132,12 @@ func (a *anchor) reconcileTies(sent time.Time, bitmap engine.Value) {
 		}
 		delete(strays, id)
 		switch tiedAt := t.tiedAt.Load(); {
-		case !t.hold.Valid(): // it is being released
+		case !t.hold.Valid(): // the slot is being released
 		case listed:
 			t.tiedAt.CompareAndSwap(nil, &now)
 			t.hold.extend(sent)
 		case tiedAt != nil && tiedAt.Before(sent):
-			_ = t.hold.applyRenewal(sent, nil) // it is lost, unless a release explains it
+			_ = t.hold.applyRenewal(sent, nil) // ends the hold as lost, unless its release has begun
 		}
 	}
 	a.mu.Unlock()
@@ -141,8 +146,8 @@ func (a *anchor) reconcileTies(sent time.Time, bitmap engine.Value) {
 	}
 }
 
-// free gives up tied slots whose holds are over. An outage during a handover can leave thousands of them, so they share
-// one statement. If a slot is not freed, a later renewal lists it again.
+// freeStrays frees, in the background, tied slots whose holds have ended. An outage during a handover can leave
+// thousands of them, so they share one statement. If a slot is not freed, a later renewal finds it again.
 func (a *anchor) freeStrays(strays map[serial]bool) {
 	var ids []string
 	for n := range strays {

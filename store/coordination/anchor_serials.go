@@ -18,7 +18,7 @@ import (
 // serial is the number of a slot's token. An anchor never uses one twice.
 type serial int64
 
-// id returns the beginning of the token.
+// id returns the id with which the slot's token begins.
 func (n serial) id() string {
 	return fmt.Sprintf("%s%0*d", lease.TokenPrefix, lease.IDLength-len(lease.TokenPrefix), n)
 }
@@ -61,13 +61,13 @@ func parseBitmap(text string) map[serial]bool {
 	return serials
 }
 
-// tiedSQL returns the bitmap of the slots that are tied to the anchor ?1, as formatBitmap does. It looks in ranges of
-// names, which may overlap: ?2 is a JSON object with the first name as key, and the last as value.
+// tiedSQL returns the bitmap of the slots that are tied to the anchor ?1, in the format of formatBitmap. It searches
+// ranges of names, which may overlap. ?2 is a JSON object that maps the first name of each range to the last.
 var tiedSQL = [...]string{
 	engine.SQLite: `SELECT coalesce(group_concat(b.word||':'||b.bits,' '),'') AS tied FROM (` +
 		`SELECT l.n/63 AS word,sum(DISTINCT 1<<(l.n%63)) AS bits FROM (SELECT ` + slotSerial +
 		` AS n FROM json_each(?2) AS w CROSS JOIN quorate_locks WHERE ` + tiedInRange + `) AS l GROUP BY 1 ORDER BY 1) AS b`,
-	// The offset leaves the planner no choice but the index. It also keeps the cast behind the filter, which matters
+	// The offset forces the planner to use the index. It also makes the cast run after the filter, which matters
 	// because the tokens of earlier releases have letters in place of a number.
 	engine.PostgreSQL: `SELECT coalesce(string_agg(b.word||':'||b.bits,' ' ORDER BY b.word),'') AS tied FROM (` +
 		`SELECT l.n/63 AS word,bit_or(CAST(1 AS BIGINT)<<CAST(l.n%63 AS INTEGER)) AS bits FROM json_each_text(CAST(?2 AS json)) AS w,` +

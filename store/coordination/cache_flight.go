@@ -8,7 +8,7 @@ import (
 	"time"
 )
 
-// flights are the computations of a provider's caches. All Cache values of one name share them.
+// flights tracks the running computations of a provider's caches. All Cache values with the same name share them.
 type flights struct {
 	begun atomic.Uint64
 
@@ -16,8 +16,9 @@ type flights struct {
 	running map[flightKey]*flight
 }
 
-// flightKey names what a computation begins from. Callers share one only if they saw the
-// same: a caller that comes after an invalidation must not get what was computed before.
+// flightKey identifies a computation by the state of the key when it began. Callers share a computation only if they
+// read the same state, because a caller that arrives after an invalidation must not get a value that was computed
+// before it.
 type flightKey struct {
 	cache, key    string
 	version, mark int64
@@ -27,15 +28,16 @@ type flightKey struct {
 // flight is a computation that callers wait for. If it ends without a result, one of them begins another.
 type flight struct {
 	id       flightKey
-	number   uint64        // It counts the computations in the order in which they began.
+	number   uint64        // The value of flights.begun after this computation began.
 	resolved chan struct{} // closed when value and err are set
-	done     chan struct{} // closed when it has ended, and its result has been stored if possible
+	done     chan struct{} // closed when the flight has ended, and its result has been stored if possible
 	value    []byte
 	err      error
 	panicked any
 }
 
-// join returns the flight with this id. If mine is true, the caller must run it and then call end.
+// join returns the running flight with this id, or creates one. If isOwner is true, the flight is new, and the caller
+// must run it and then call end.
 func (fs *flights) join(id flightKey) (f *flight, isOwner bool) {
 	fs.mu.Lock()
 	defer fs.mu.Unlock()
@@ -97,8 +99,8 @@ func (c *Cache) await(ctx context.Context, f *flight) error {
 // loadOvertime is how long a computation may continue after the caller that began it has left.
 const loadOvertime = time.Minute
 
-// launch runs a flight on a goroutine of its own. If it ended with its caller, a value that takes longer than callers
-// wait would never be stored.
+// launch runs a flight on its own goroutine, which may outlive the caller's context by loadOvertime. If the flight
+// ended with its caller, a value that takes longer to compute than callers wait would never be stored.
 func (c *Cache) launch(caller context.Context, f *flight, compute func(context.Context)) {
 	ctx, cancel := context.WithCancel(context.WithoutCancel(caller))
 	unwatch := context.AfterFunc(caller, func() {

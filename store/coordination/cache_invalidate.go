@@ -13,11 +13,12 @@ import (
 // completed in the background, or the old values would be served again afterwards.
 
 const (
-	// maxBacklog bounds the targets that wait for one cache. Clearing the cache replaces any more.
+	// maxBacklog limits the targets in one cache's backlog. Beyond that, the whole cache is cleared instead.
 	maxBacklog = 10_000
-	// backlogChunk is how many of them share a request.
+	// backlogChunk is how many targets of the backlog share a request.
 	backlogChunk = 256
-	// backlogPatience is for how long such a request is repeated. One that is too slow would never succeed.
+	// backlogRetryLimit is how long a request for the backlog is retried. Without a limit, a request that always times
+	// out would be retried forever.
 	backlogRetryLimit = time.Hour
 )
 
@@ -46,7 +47,8 @@ func (c *Cache) invalidateNamed(ctx context.Context, kind string, names []string
 	return c.invalidate(ctx, targets)
 }
 
-// invalidate tries for twice the provider's time limit, and then leaves the targets to the background.
+// invalidate removes the targets. It retries for twice the provider's time limit, and then adds the targets to the
+// backlog, which is sent in the background.
 func (c *Cache) invalidate(ctx context.Context, targets []target) error {
 	stmts := c.invalidation(targets)
 	err := resendUntilDefinite(context.WithoutCancel(ctx), 2*c.p.limit, func(ctx context.Context) error {
@@ -65,6 +67,7 @@ func (c *Cache) invalidate(ctx context.Context, targets []target) error {
 	return err
 }
 
+// invalidation returns the statements that remove the targets.
 func (c *Cache) invalidation(targets []target) []engine.Statement {
 	var count int64 // only marks need a new count, and a key has none
 	var stmts []engine.Statement
@@ -114,7 +117,7 @@ type backlog struct {
 	byCache map[string]map[target]bool
 }
 
-// add reports whether the caller must start that goroutine.
+// add adds targets to a cache's backlog. It returns true if the caller must start the goroutine that sends the backlog.
 func (b *backlog) add(cache string, targets []target) (isFirst bool) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -135,7 +138,7 @@ func (b *backlog) add(cache string, targets []target) (isFirst bool) {
 	return !isSending
 }
 
-// take removes the targets for one request. If there are none, the goroutine must end.
+// take removes and returns the targets for one request. If it returns none, the sending goroutine must end.
 func (b *backlog) take(cache string) []target {
 	b.mu.Lock()
 	defer b.mu.Unlock()

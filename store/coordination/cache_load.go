@@ -90,7 +90,7 @@ func (c *Cache) getOrLoad(ctx context.Context, key string, seen *entry, ttl time
 			tags := slices.Clone(tags) // The flight may outlive the call.
 			c.launch(ctx, f, func(computing context.Context) { c.compute(computing, ctx, f, &e, ttl, load, tags) })
 		case early:
-			return e.value, nil // another refreshes it
+			return e.value, nil // another caller is refreshing the value
 		}
 		switch err := c.await(ctx, f); {
 		case err != nil:
@@ -100,12 +100,13 @@ func (c *Cache) getOrLoad(ctx context.Context, key string, seen *entry, ttl time
 		case isOwner && f.panicked != nil:
 			panic(f.panicked)
 		case isOwner:
-			runtime.Goexit() // as load has
+			runtime.Goexit() // load has called Goexit
 		}
 	}
 }
 
-// early reports whether to refresh a value that lives.
+// shouldRefreshEarly decides at random whether to refresh a value that has not expired: see
+// [CacheOptions.EarlyRefresh].
 func (c *Cache) shouldRefreshEarly(e *entry) bool {
 	beta := c.opts.EarlyRefresh
 	return beta > 0 && e.took > 0 && float64(e.remaining) <= -float64(e.took)*beta*math.Log(1-rand.Float64())
@@ -134,8 +135,9 @@ func (c *Cache) readEntry(ctx context.Context, key string, get engine.Statement,
 	return e, nil
 }
 
-// compute computes a key in place of seen, a value that has ended or is about to. It resolves f before it waits for
-// any write. caller is the context of the call that began it.
+// compute computes a value to replace seen, which is missing, has expired or is about to expire. It resolves f before
+// it stores the result, so that callers need not wait for the write. caller is the context of the call that began the
+// flight.
 func (c *Cache) compute(ctx, caller context.Context, f *flight, seen *entry, ttl time.Duration, load func(context.Context) ([]byte, error), tags []string) {
 	key := f.id.key
 	if c.opts.Cluster {
@@ -156,7 +158,7 @@ func (c *Cache) compute(ctx, caller context.Context, f *flight, seen *entry, ttl
 			c.warn("coordination: failed to lock a cache key; other processes may compute its value too", err)
 		}
 	}
-	// Others may have computed it since it was read.
+	// Another caller may have stored the value since seen was read.
 	reading, cancel := c.forOptionalRequest(ctx, caller)
 	defer cancel()
 	e, err := c.peek(reading, key, tags)
@@ -187,7 +189,7 @@ func (c *Cache) compute(ctx, caller context.Context, f *flight, seen *entry, ttl
 	}
 }
 
-// warn logs what no caller hears of, at most once in logEvery.
+// warn logs an error that is not returned to any caller, at most once per logEvery.
 func (c *Cache) warn(what string, err error) {
 	now := time.Now().UnixNano()
 	if last := c.lastWarning.Load(); now-last >= int64(logEvery) && c.lastWarning.CompareAndSwap(last, now) {
@@ -204,8 +206,8 @@ func (c *Cache) staleOr(ctx context.Context, key string, e *entry, tags []string
 	return e.value, nil
 }
 
-// still reports whether e is still the newest that is known of the key. It does not read the value again, because
-// many callers may have to ask within staleGrace.
+// canStillServeStale reports whether the database confirms that e has been neither replaced nor invalidated, and is not
+// too old to be served. It does not read the value again, because many callers may need an answer within staleGrace.
 func (c *Cache) canStillServeStale(ctx context.Context, key string, e *entry, tags []string) bool {
 	now, err := c.readEntry(ctx, key, c.confirmStatement(key), tags)
 	if err != nil {
@@ -214,8 +216,8 @@ func (c *Cache) canStillServeStale(ctx context.Context, key string, e *entry, ta
 	return now.version == e.version && now.mark == e.mark && now.canServeStale()
 }
 
-// lockKey takes the lock of a key. If another process has it, lockKey may instead find a live value: the one which that
-// process has stored, or during an early refresh the present one.
+// lockKey acquires the lock of a key. If another process holds the lock, lockKey may return a live entry instead. That
+// is the entry which the other process has stored or, during an early refresh, the current one.
 func (c *Cache) lockKey(ctx context.Context, key string, seen *entry, tags []string) (held *Held, found *entry, err error) {
 	sum := sha256.Sum256([]byte(c.name + "\x00" + key))
 	l, err := c.p.Lock("cache/"+hex.EncodeToString(sum[:16]), LockOptions{Lease: c.opts.ClusterLease, KeepAlive: true})
@@ -235,10 +237,11 @@ func (c *Cache) lockKey(ctx context.Context, key string, seen *entry, tags []str
 	}
 }
 
-// awaitHolder waits until the key has a value, and returns it, or until its lock is free.
+// awaitHolder polls until the key has a live entry, and returns that entry. It returns nil if the lock becomes free
+// first.
 func (c *Cache) awaitHolder(ctx context.Context, l *Lock, key string, tags []string) (*entry, error) {
 	for retry.Sleep(ctx, jittered(l.opts.RetryInterval, jitter)) {
-		// The holder stores before it releases, so in this order no value is missed.
+		// The holder stores the value before it releases the lock, so reading the lock first cannot miss a value.
 		lock, err := l.poll(ctx)
 		if err != nil {
 			return nil, err

@@ -28,8 +28,9 @@ func (s *silence) length() time.Duration {
 	return 0
 }
 
-// patience returns the context for a request that GetOrSet can do without. An engine may wait out an outage until the
-// context ends, so the request gets only half of the caller's time.
+// forOptionalRequest returns the context for a request that GetOrSet can do without. An engine may wait out an outage
+// until the context ends, so the request gets only half of the time until the caller's deadline. It gets longer if the
+// database has not yet been silent for outageAfter by then. If caller has no deadline, the result is ctx.
 func (c *Cache) forOptionalRequest(ctx, caller context.Context) (context.Context, context.CancelFunc) {
 	deadline, hasDeadline := caller.Deadline()
 	if !hasDeadline {
@@ -46,8 +47,9 @@ type lateRead struct {
 	err   error
 }
 
-// peekOrLeave is like peek, but leaves time for a load. It does not cancel a read that takes too long, because the
-// database may only be slow. It returns such a read with the error. The read ends with ctx.
+// peekOrTimeOut is like peek, but stops waiting early enough to leave time for a load. It does not cancel the read
+// then, because the database may only be slow. Instead it returns the pending read with the error. That read ends with
+// ctx.
 func (c *Cache) peekOrTimeOut(ctx context.Context, key string, tags []string) (entry, *lateRead, error) {
 	if _, hasDeadline := ctx.Deadline(); !hasDeadline {
 		e, err := c.peek(ctx, key, tags)

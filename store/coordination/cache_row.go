@@ -11,22 +11,20 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// How the newer fact always wins, over all processes.
+// A slow computation must not overwrite a newer change from any process.
 //
-// The result of a computation must not be stored if its key was set or deleted, one of its
-// tags invalidated, or the cache cleared since it began. So a computation notes two numbers
-// when it begins, and its result is stored only if they still hold:
+// Its result must not be stored if its key was set or deleted, one of its tags was invalidated, or the cache was
+// cleared since it began. A computation therefore reads two numbers when it begins, and its result is stored only if
+// neither has changed:
 //
-//   - the version of the key's row: a random number that every write renews, or 0 where
-//     there is no row. A deletion leaves a row without a value, a tombstone; so does the
-//     sweep of a value that has ended.
-//   - the greatest mark of its tags. The invalidations of a cache are counted, in a row
-//     whose tag and key are empty. An invalidated tag has a row with an empty key and that
-//     count as its mark. Clear marks the tag *. Callers' tags and keys are stored with a
-//     leading slash, so they never collide with * or with the empty text.
+//   - The version of the key's row. This is a random number that every write replaces, or 0 if there is no row. A
+//     deletion leaves a row without a value, called a tombstone. So does the sweep of an expired value.
+//   - The greatest mark of its tags. A row whose tag and key are empty counts the cache's invalidations. An invalidated
+//     tag has a row with an empty key, whose mark is the count at that time. Clear marks the tag *. Callers' tags and
+//     keys are stored with a leading slash, so they never collide with * or with the empty text.
 //
-// Tombstones and marks are kept for an hour, so the result of a computation that takes more
-// than half of that is never stored.
+// Tombstones and marks are deleted after tombstoneLife, so the result of a computation that takes more than half of
+// that time is never stored.
 const tombstoneLife = time.Hour
 
 // clearedTag is the tag that every key has.
@@ -45,8 +43,8 @@ version=excluded.version, written=excluded.written`
 	cacheTagSQL = `INSERT INTO quorate_cache_tags (space,tag,key,mark,until) VALUES (?1,?2,?3,0,?4)
 ON CONFLICT(space,tag,key) DO UPDATE SET until=excluded.until`
 
-	// The count of invalidations. Every write begins with it, whether it counts or not, so
-	// that on PostgreSQL the writers of a cache take turns and do not deadlock.
+	// cacheCountSQL adds ?2 to the count of invalidations. Every write begins with it, even if it adds 0. On
+	// PostgreSQL, the lock on this row serializes the writers of a cache, so that they do not deadlock.
 	cacheCountSQL = `INSERT INTO quorate_cache_tags (space,tag,key,mark,until) VALUES (?1,'','',?2,?3)
 ON CONFLICT(space,tag,key) DO UPDATE SET mark=quorate_cache_tags.mark+excluded.mark`
 	cacheClearSQL  = `DELETE FROM quorate_cache WHERE space=?1`
@@ -63,12 +61,13 @@ ON CONFLICT(space,tag,key) DO UPDATE SET until=excluded.until`
 const (
 	setTombstone = `UPDATE quorate_cache SET value='', expires=0, until=?3, took=0, version=?4`
 
-	// Both indexes of the tags begin with the cache, so on PostgreSQL these name theirs by its order.
+	// Both indexes of the tags begin with the cache's name, so on PostgreSQL these clauses select an index with ORDER
+	// BY.
 	tagsByKey = ` FROM quorate_cache_tags t` + query.NoSort + ` WHERE t.space=?1 AND t.key BETWEEN ?2 AND ?2 ORDER BY t.key`
 	tagsByTag = ` FROM quorate_cache_tags t` + query.NoSort + ` WHERE t.space=?1 AND t.tag BETWEEN ?2 AND ?2 AND t.key<>'' ORDER BY t.tag`
 )
 
-// The writers of a cache take turns, so no row changes its place under these statements.
+// The writers of a cache are serialized by cacheCountSQL, so no row's ctid changes while these statements run.
 var (
 	cacheUntagSQL = [...]string{
 		engine.SQLite:     `DELETE FROM quorate_cache_tags WHERE space=?1 AND key=?2`,
@@ -84,23 +83,23 @@ var (
 	}
 )
 
-// entry is a row as one request saw it; the zero entry is no row.
+// entry is a row of quorate_cache as one request read it. The zero entry means that there is no row.
 type entry struct {
 	value          []byte
 	expires        int64 // 0 in a tombstone
 	version        int64
 	took           time.Duration // how long the computation ran, or 0 for a value that was set
-	remaining      time.Duration // until the value ends
+	remaining      time.Duration // until the value expires
 	staleRemaining time.Duration // until the value is too old even to be served stale
-	mark           int64         // the greatest mark of the caller's tags; only peek reads it
+	mark           int64         // the greatest mark of the caller's tags; only readEntry sets it
 }
 
 func (e *entry) live() bool { return e.expires != 0 && e.remaining > 0 }
 
-// spare reports whether the value may still be served stale, when its computation fails.
+// canServeStale reports whether the value is recent enough to be served if computing a new one fails.
 func (e *entry) canServeStale() bool { return e.expires != 0 && e.staleRemaining > 0 }
 
-// stored returns a caller's key or tag as the tables have it. The slash keeps it apart from the cache's own rows.
+// stored returns a caller's key or tag in its stored form. The slash distinguishes it from the cache's own rows.
 func stored(text string) engine.Value { return engine.Text("/" + text) }
 
 func (c *Cache) space() engine.Value { return engine.Text(c.name) }
@@ -109,7 +108,7 @@ func statement(sql string, args ...engine.Value) engine.Statement {
 	return engine.Statement{SQL: sql, Args: args}
 }
 
-// nonce returns the version of one write.
+// nonce returns a random version for one write. It is never 0, which means that there is no row.
 func nonce() engine.Value { return engine.Int(1 + rand.Int64N(math.MaxInt64)) }
 
 func (c *Cache) getStatement(key string) engine.Statement {
@@ -120,7 +119,8 @@ func (c *Cache) confirmStatement(key string) engine.Statement {
 	return statement(cacheConfirmSQL, c.space(), stored(key), c.p.now(0))
 }
 
-// entry decodes the result of getStatement or confirmStatement. The indexes are those of the columns of cacheGetSQL.
+// entry decodes the result of getStatement or confirmStatement. The indexes follow the order of the columns in
+// cacheGetSQL.
 func (c *Cache) entry(res *engine.Result) (entry, error) {
 	if res.Len() == 0 {
 		return entry{}, nil
@@ -134,8 +134,8 @@ func (c *Cache) entry(res *engine.Result) (entry, error) {
 		ok = ok && isInt
 	}
 	e := entry{expires: n[1], took: time.Duration(n[2]) * time.Microsecond, version: n[3]}
-	// A row that was written far in the future comes from a wrong clock. Its true end is unknown, so it counts as
-	// ended.
+	// A row whose time of writing is far in the future comes from a wrong clock. Its true expiry is unknown, so it
+	// counts as expired.
 	if n[6] <= micros(maxSkew) {
 		e.remaining, e.staleRemaining = time.Duration(n[4])*time.Microsecond, time.Duration(n[5])*time.Microsecond
 	}
@@ -167,13 +167,15 @@ func (c *Cache) deleteStatements(key string) []engine.Statement {
 	}
 }
 
-// begin returns the first statement of each request that writes. n is 1 for an invalidation, and otherwise 0.
+// beginWrite returns the first statement of every write: see cacheCountSQL. n is 1 for an invalidation that marks a
+// tag, and otherwise 0.
 func (c *Cache) beginWrite(n int64) engine.Statement { return beginCacheWrite(c.name, n) }
 
 func beginCacheWrite(space string, n int64) engine.Statement {
 	return statement(cacheCountSQL, engine.Text(space), engine.Int(n), engine.Int(math.MaxInt64))
 }
 
+// markStatement returns the statement that sets a tag's mark to the cache's current count of invalidations.
 func (c *Cache) markStatement(tag engine.Value) engine.Statement {
 	sql := `INSERT INTO quorate_cache_tags (space,tag,key,mark,until) VALUES (?1,?2,'',(` + c.greatestMark("''") + `),?3)
 ON CONFLICT(space,tag,key) DO UPDATE SET mark=excluded.mark, until=excluded.until`
@@ -196,8 +198,9 @@ func (c *Cache) clearStatements() []engine.Statement {
 	}
 }
 
-// greatestMark returns the query for the greatest mark of a list of tags. All marks have the same key, so PostgreSQL
-// must not use the index by key. There it reads the first row of each tag, which is its mark, or has the mark 0.
+// greatestMark returns the query for the greatest mark of tags, which is an SQL list. All marks have the same empty
+// key, so PostgreSQL must not use the index by key. Its query reads the first row of each tag instead. That is the row
+// with the tag's mark if there is one, and otherwise a row whose mark is 0.
 func (c *Cache) greatestMark(tags string) string {
 	if c.p.traits.Dialect == engine.PostgreSQL {
 		return `SELECT COALESCE(max((SELECT t.mark FROM quorate_cache_tags t` + query.NoSort +
@@ -206,8 +209,8 @@ func (c *Cache) greatestMark(tags string) string {
 	return `SELECT COALESCE(max(mark),0) AS mark FROM quorate_cache_tags WHERE space=?1 AND key='' AND tag IN (` + tags + `)`
 }
 
-// marked returns the list of a computation's tags, and the tag of Clear. tags is the number of those tags, and first
-// is the number of the parameter that holds the first tag.
+// tagParameters returns an SQL list of clearedTag and one parameter for each of a computation's tags. tags is the
+// number of those tags, and first is the number of the first parameter.
 func tagParameters(tags, first int) string {
 	var b strings.Builder
 	b.WriteString("'" + clearedTag + "'")
@@ -218,7 +221,7 @@ func tagParameters(tags, first int) string {
 	return b.String()
 }
 
-// marksStatement reads what a computation notes beside its row.
+// marksStatement returns the query for the greatest mark of tags and clearedTag.
 func (c *Cache) marksStatement(tags []string) engine.Statement {
 	args := make([]engine.Value, 1, 1+len(tags))
 	args[0] = c.space()
@@ -228,8 +231,9 @@ func (c *Cache) marksStatement(tags []string) engine.Statement {
 	return engine.Statement{SQL: c.greatestMark(tagParameters(len(tags), 2)), Args: args}
 }
 
-// keepStatements stores the result of a computation that began from e, unless there is a newer fact. The second
-// statement changes a row only if the result was stored.
+// storeResultStatements returns the statements that store the result of a computation that began after reading e. They
+// store nothing if the key's version or the tags' marks have changed since. The second statement changes a row only if
+// the result was stored.
 func (c *Cache) storeResultStatements(key string, value []byte, e *entry, took, ttl time.Duration, tags []string) []engine.Statement {
 	version := nonce()
 	sql := `INSERT INTO quorate_cache (space,key,value,expires,until,took,version,written)

@@ -15,7 +15,7 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// errStored is the failure of reading what this package cannot have written.
+// errStored is the error for a row that this package cannot have written.
 var errStored = errors.New("the row in the database has an unknown format; another program may have changed it")
 
 // ElectionOptions configures an [Election]. A zero field selects its default.
@@ -83,12 +83,12 @@ type Election struct {
 	metadata string
 
 	mu          sync.Mutex
-	holder      string // the identity; a new one after each release
+	holder      string // the candidate's identity, which is replaced at each release
 	running     bool
-	term        *term         // that this process leads; nil if it does not
-	maxTerm     int64         // the greatest term seen
-	leader      Leader        // as last seen; zero if nobody leads
-	pausedUntil time.Time     // no candidacy until then, after Resign
+	term        *term         // the current term, or nil if this process does not lead
+	maxTerm     int64         // the greatest term number seen so far
+	leader      Leader        // the leader as last seen; zero if nobody leads
+	pausedUntil time.Time     // after Resign, the candidate does not compete before this time
 	changed     chan struct{} // closed, and replaced, when the term or the leader changes
 }
 
@@ -209,9 +209,8 @@ func (e *Election) Resign(ctx context.Context) error {
 // errResigned is the cause of a term's context that ends because its leader resigned.
 var errResigned = fmt.Errorf("resigned: %w", context.Canceled)
 
-// release vacates the row of a holder's term. If the answer is lost it sends the release
-// again, for up to twice the provider's time limit, and the row reports whether an earlier
-// one had worked.
+// release ends a holder's term in the database. If the response is lost, it resends the request for up to twice the
+// provider's time limit. It then reads the row to find out whether an earlier request succeeded.
 func (e *Election) release(ctx context.Context, holder string, term int64) error {
 	ok, unclear := false, false
 	err := resendUntilDefinite(ctx, 2*e.p.limit, func(ctx context.Context) (err error) {
@@ -236,7 +235,7 @@ func (e *Election) release(ctx context.Context, holder string, term int64) error
 	return &Error{"resign from election", e.name, ErrLost}
 }
 
-// isResignedBy reports whether holder has given up that term. A term of 0 stands for any.
+// isResignedBy reports whether holder has released that term. A term of 0 matches any term.
 func (r *electionRow) isResignedBy(holder string, term int64) bool {
 	isTerm := r.Term == term || term == 0
 	return r.Holder == holder && isTerm && r.expires == 0

@@ -12,17 +12,17 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// term is a leadership of this process.
+// term is the state of a [Term] in which this process leads.
 type term struct {
 	Term
 	ctx    context.Context
 	end    context.CancelCauseFunc
-	sent   time.Time   // before the last successful renewal was sent
+	sent   time.Time   // when the last successful claim or renewal was sent
 	expiry *time.Timer // ends the term at the renew deadline
 }
 
-// current returns the term that this process leads, or nil. It ends one whose time has
-// passed. The lock is held.
+// current returns the term in which this process leads, or nil. It first ends a term that has expired. The caller must
+// hold e.mu.
 func (e *Election) current() *term {
 	if e.term != nil && e.isExpired(e.term) {
 		e.endTerm(e.term, ErrLost)
@@ -30,9 +30,9 @@ func (e *Election) current() *term {
 	return e.term
 }
 
-// over reports whether the term's time has passed. With a shared clock the lease ends by
-// the time of day, which goes on while a machine is suspended; the monotonic clock does
-// not. So whichever says so first counts.
+// isExpired reports whether the term's renew deadline has passed. With a shared clock, the lease expires by the wall
+// clock, which continues while a machine is suspended. The monotonic clock does not, so the term expires as soon as
+// either clock has passed the deadline.
 func (e *Election) isExpired(t *term) bool {
 	now, d := time.Now(), e.opts.RenewDeadline
 	return now.Sub(t.sent) >= d || !e.p.noSharedClock && now.Round(0).Sub(t.sent.Round(0)) >= d
@@ -53,7 +53,7 @@ func (e *Election) Campaign(ctx context.Context) error {
 	return e.campaign(ctx, ctx)
 }
 
-// enter makes sure that there is one campaign at a time.
+// enter begins a campaign, which must end with exit. It fails with [ErrReentrant] if a campaign is already running.
 func (e *Election) enter() error {
 	e.mu.Lock()
 	defer e.mu.Unlock()
@@ -90,7 +90,7 @@ func (e *Election) Lead(ctx context.Context, fn func(ctx context.Context, t Term
 	if err := e.enter(); err != nil {
 		return err
 	}
-	// The campaign goes on while fn comes to its end.
+	// The campaign outlives ctx, so that it renews the lease until fn has returned.
 	running, stop := context.WithCancel(context.WithoutCancel(ctx))
 	ended := make(chan error, 1)
 	go func() {
@@ -131,8 +131,7 @@ func leadTerm(ctx context.Context, t *term, fn func(context.Context, Term) error
 	return ctx.Err() == nil && t.ctx.Err() == nil, err
 }
 
-// campaign stands until ctx ends; values is the context that terms take values
-// from.
+// campaign competes in the election until ctx ends. The contexts of its terms inherit their values from values.
 func (e *Election) campaign(ctx, values context.Context) error {
 	defer e.exit()
 	if e.opts.OnChange != nil {
@@ -165,17 +164,18 @@ func (e *Election) campaign(ctx, values context.Context) error {
 type candidate struct {
 	*Election
 	values       context.Context
-	readsFirst   bool    // it looks before it stands; at first nobody is likely to lead
-	mayHoldLease bool    // a candidacy whose answer was lost may have been won
+	readsFirst   bool    // read the row before each claim; false at first, when a leader is unlikely
+	mayHoldLease bool    // a claim may have won in the database without starting a term here
 	seenRow      watched // the leader's row
 
-	failingSince time.Time // when errors began
+	failingSince time.Time // when the current series of errors began, or zero
 	lastLogged   time.Time
 }
 
-// logEvery is how often something that goes on failing is logged.
+// logEvery is how often a persistent error is logged.
 const logEvery = 30 * time.Second
 
+// logResult logs a failed attempt, at most once per logEvery, and the first success after a failure.
 func (c *candidate) logResult(err error) {
 	now := time.Now()
 	switch {
@@ -192,8 +192,8 @@ func (c *candidate) logResult(err error) {
 	}
 }
 
-// attempt renews, or looks and stands if it is worth it. It returns how long to
-// wait before the next attempt.
+// attempt renews the lease if this process leads. Otherwise it claims a new term, unless it has read that another
+// leader is live. It returns how long to wait before the next attempt.
 func (c *candidate) attempt(ctx context.Context) (time.Duration, error) {
 	next := c.p.nextTick(c.opts.RetryInterval)
 	c.mu.Lock()
@@ -203,8 +203,7 @@ func (c *candidate) attempt(ctx context.Context) (time.Duration, error) {
 	if t == nil && rest > 0 {
 		return rest, nil
 	}
-	// A request that takes longer is given up, which leaves time to ask again before the
-	// deadline.
+	// The timeout leaves time for another attempt before the renew deadline.
 	ctx, cancel := context.WithTimeout(ctx, c.opts.RenewDeadline/3)
 	defer cancel()
 	if t == nil && c.readsFirst {
@@ -229,7 +228,7 @@ func (c *candidate) attempt(ctx context.Context) (time.Duration, error) {
 	}
 	c.readsFirst = true
 	if r.Holder == holder && r.expires != 0 {
-		// It won a term that it could not believe in. It gives the lease back, so that anybody can lead.
+		// The database has granted a term that claimTerm could not start. Release it, so that any candidate can lead.
 		c.mu.Lock()
 		c.newHolder()
 		c.mu.Unlock()
@@ -241,10 +240,9 @@ func (c *candidate) attempt(ctx context.Context) (time.Duration, error) {
 	return min(next, wait), nil
 }
 
-// nextTick returns a pause of about d: with jitter, and shorter by up to an eighth. It
-// ends on a grid that all elections and slots of the provider share, and those that wake
-// together get the same jitter. So what falls together once goes in one request from then
-// on, while other processes have other grids.
+// nextTick returns a pause of about d. The pause has jitter, and is shortened by up to an eighth so that it ends on a
+// grid that all elections and slots of the provider share. Those that wake together get the same jitter, so once they
+// have shared a request, they continue to do so. Each provider has a different grid.
 func (p *Provider) nextTick(d time.Duration) time.Duration {
 	step := max(int64(d)/8, 1)
 	now := time.Now().UnixNano() + p.phase
@@ -253,8 +251,8 @@ func (p *Provider) nextTick(d time.Duration) time.Duration {
 	return time.Duration(wait - (now+wait)%step)
 }
 
-// stand sends a candidacy, or the renewal of t, and enters or prolongs the term
-// that was won.
+// claimTerm claims a new term, or renews t if t is not nil. It then starts, extends or ends this process's term
+// according to the response. unchanged is the revision at which the leader was seen to be dead, or noRevision.
 func (c *candidate) claimTerm(ctx context.Context, holder string, t *term, maxTerm int64, unchanged revision) error {
 	held := int64(0)
 	if t != nil {
@@ -264,15 +262,15 @@ func (c *candidate) claimTerm(ctx context.Context, holder string, t *term, maxTe
 	r, err := c.Election.acquireOrRenew(ctx, holder, held, maxTerm, unchanged)
 	if err != nil {
 		c.mayHoldLease = c.mayHoldLease || engine.OutcomeOf(err) != engine.NotApplied
-		// If requests arrive and answers do not, a candidate must not keep a lease
-		// of which it does not know: from now on it looks first.
+		// If requests arrive but responses are lost, repeated claims would renew a lease that the candidate does not
+		// know of. From now on it therefore reads the row first.
 		c.readsFirst = true
 		return err
 	}
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if c.holder != holder {
-		return nil // it has resigned since
+		return nil // Resign was called in the meantime
 	}
 	if r == nil {
 		if t != nil {
@@ -283,7 +281,7 @@ func (c *candidate) claimTerm(ctx context.Context, holder string, t *term, maxTe
 	c.maxTerm = max(c.maxTerm, r.Term)
 	fresh := &term{Term: Term{Number: r.Term, Transitions: r.Transitions, Acquired: r.Acquired}, sent: sent}
 	if c.isExpired(fresh) || !c.p.isProlonged(int64((r.remaining-c.opts.Lease)/time.Microsecond)) {
-		// The answer came too late to believe in it, or the lease ends sooner than asked.
+		// The response arrived after the renew deadline, or the renewal does not count: see isProlonged.
 		c.mayHoldLease = true
 		return nil
 	}
@@ -306,7 +304,7 @@ func (c *candidate) claimTerm(ctx context.Context, holder string, t *term, maxTe
 	return nil
 }
 
-// burn ends the term at its deadline, unless it was prolonged just then.
+// endIfExpired is called by the term's timer. It ends the term, or resets the timer if the term has just been renewed.
 func (e *Election) endIfExpired(t *term) {
 	e.mu.Lock()
 	defer e.mu.Unlock()
@@ -318,12 +316,12 @@ func (e *Election) endIfExpired(t *term) {
 	}
 }
 
-// left is how long the term lasts unless it is renewed.
+// timeLeft returns how long the term lasts unless it is renewed.
 func (e *Election) timeLeft(t *term) time.Duration {
 	return time.Until(t.sent.Add(e.opts.RenewDeadline))
 }
 
-// endTerm ends the term, if it has not ended. The lock is held.
+// endTerm ends the term, unless it has already ended. The caller must hold e.mu.
 func (e *Election) endTerm(t *term, cause error) {
 	t.expiry.Stop()
 	t.end(cause)
@@ -333,7 +331,7 @@ func (e *Election) endTerm(t *term, cause error) {
 	}
 }
 
-// changed wakes those who wait for a change. The lock is held.
+// notifyChange wakes the goroutines that wait for a change of term or leader. The caller must hold e.mu.
 func (e *Election) notifyChange() {
 	close(e.changed)
 	e.changed = make(chan struct{})
@@ -345,9 +343,9 @@ func (e *Election) leads() bool {
 	return e.term != nil
 }
 
-// judge says whether a row, just read, is worth standing for: nobody's lease lives. If
-// the leader is dead although its lease has not ended, unchanged is the revision at which it
-// was seen, else never. Otherwise wait is how long the row is surely not worth it.
+// assessRow decides from a row that was just read whether a claim can succeed. isAvailable is true unless another
+// candidate has a live lease. If the leader is dead although its deadline has not passed, unchanged is the revision at
+// which it was seen, and otherwise noRevision. If isAvailable is false, wait is the time until the lease can expire.
 func (c *candidate) assessRow(r *electionRow, holder string) (unchanged revision, wait time.Duration, isAvailable bool) {
 	if r.Holder == "" || r.expires == 0 || r.Holder == holder {
 		return noRevision, 0, true
@@ -362,10 +360,10 @@ func (c *candidate) assessRow(r *electionRow, holder string) (unchanged revision
 	if !c.p.noSharedClock {
 		wait = min(wait, r.remaining)
 	}
-	return noRevision, wait + jittered(c.opts.RetryInterval, jitter)/8, false // not all at once
+	return noRevision, wait + jittered(c.opts.RetryInterval, jitter)/8, false // spreads the candidates' claims
 }
 
-// saw notes who leads.
+// recordLeader records the term and the leader of a row that was just read.
 func (e *Election) recordLeader(r *electionRow) {
 	e.mu.Lock()
 	defer e.mu.Unlock()
@@ -384,7 +382,8 @@ func (e *Election) recordLeader(r *electionRow) {
 	}
 }
 
-// stop ends the term, first here and then in the database.
+// stop ends the term, first in this process and then in the database. It also releases a lease that a claim may have
+// won without starting a term.
 func (c *candidate) stop() {
 	c.mu.Lock()
 	t, number := c.term, int64(0)
@@ -400,7 +399,7 @@ func (c *candidate) stop() {
 	holder := c.newHolder()
 	c.mu.Unlock()
 	if c.mayHoldLease {
-		number = 0 // whichever term the lost answer was about
+		number = 0 // any term, because the number that the claim won is unknown
 	}
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(c.values), c.opts.RenewDeadline/2)
 	defer cancel()
@@ -409,7 +408,8 @@ func (c *candidate) stop() {
 	}
 }
 
-// report calls OnChange for what has changed since it was called last.
+// reportChanges calls OnChange whenever the state differs from the last one that it reported. When quit is closed, it
+// reports any final change and returns.
 func (e *Election) reportChanges(quit <-chan struct{}) {
 	var last Change
 	for ending := false; ; {

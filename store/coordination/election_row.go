@@ -9,24 +9,25 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// Rows are never deleted, since terms must only grow. A row is vacant if expires is 0, as
-// a release leaves it; holder then still names the last leader. version changes with
-// every write.
+// Rows of quorate_elections are never deleted, because terms must only grow. A release sets expires to 0, which makes
+// the row vacant. holder then still names the last leader. version changes with every write.
 
-// standSQL acquires or renews. It writes nothing over the live lease of another.
+// acquireOrRenewSQL acquires or renews the leadership. It never overwrites another holder's live lease.
 //
-// ?9 is the term that the caller holds, or 0. With a term it only renews, and never
-// takes back a lease that has ended: so a request that arrives after the release of its
-// campaign does nothing. Without one, a live lease of the caller's own begins a new term,
-// since the caller has stopped leading in between. A holder that has released never
-// stands again, so a candidacy that arrives late takes nothing. A renewal that arrives
-// late does not shorten a lease.
+// ?9 is the term that the caller holds, or 0. The statement is safe however late it arrives:
 //
-// A lease lives if expires is beyond ?8: now, or 0 where no clock is shared. ?10 is the
-// version at which the leader ?11 was seen to be dead, or -1. ?6 is the greatest term that
-// the caller has seen, in case the row was deleted. A new term is at least ?4: see lock_sql.go.
+//   - With a term, it only renews, and never revives a lease that has ended. A renewal that arrives after the release
+//     thus does nothing. A late renewal never shortens a lease.
+//   - Without a term, it begins a new term even if the caller has a live lease, because the caller has stopped leading
+//     in between.
+//   - A holder that has released its lease cannot acquire again, so a claim that arrives after the release does
+//     nothing.
 //
-// The parser of rqlite 8.23 needs the quotes, because it takes ".e" for the beginning of a number.
+// A lease is live if expires is greater than ?8, which is [Provider.expiryCutoff]. ?10 is the version at which the
+// leader ?11 was seen to be dead, or -1. ?6 is the greatest term that the caller has seen, in case the row was deleted.
+// A new term is at least the current time ?4: see lock_sql.go.
+//
+// The parser of rqlite 8.23 needs the quotes, because it reads ".e" as the beginning of a number.
 const acquireOrRenewSQL = `INSERT INTO quorate_elections (name,holder,lease,acquired,renewed,expires,transitions,term,version,metadata)
 VALUES (?1,?2,?3,?4,?4,?5,0,CASE WHEN ?6<?4 THEN ?4 ELSE ?6+1 END,1,?7)
 ON CONFLICT(name) DO UPDATE SET
@@ -42,7 +43,7 @@ WHERE (quorate_elections.holder=?2 AND quorate_elections."expires">?8)
  OR (?9=0 AND (quorate_elections.holder<>?2 OR quorate_elections."expires">0) AND (quorate_elections."expires"<=?8 OR (quorate_elections.version=?10 AND quorate_elections.holder=?11)))
 RETURNING holder,lease,acquired,renewed,expires,transitions,term,version,metadata,expires-?4 AS remaining`
 
-// vacateSQL releases: the lease of the holder (?2) in its term (?3; 0 is any).
+// vacateSQL releases the lease of the holder ?2 in the term ?3. A term of 0 matches any term.
 const vacateSQL = `UPDATE quorate_elections SET expires=0, version=quorate_elections.version+1
 WHERE name=?1 AND holder=?2 AND (term=?3 OR ?3=0) AND expires>0`
 
@@ -69,7 +70,7 @@ type Leader struct {
 	Metadata map[string]string
 }
 
-// electionRow is a row as one request saw it.
+// electionRow is a row of quorate_elections as one request read it.
 type electionRow struct {
 	Leader
 	expires   int64
@@ -83,8 +84,8 @@ func (e *Election) live(r *electionRow) bool {
 	return held && (r.remaining > 0 || e.p.noSharedClock)
 }
 
-// stand sends the one statement. The row is nil if another leads, or if held has
-// ended.
+// acquireOrRenew sends acquireOrRenewSQL and returns the new row. held is the term to renew, or 0. The row is nil if
+// another candidate leads, or if the term held has ended.
 func (e *Election) acquireOrRenew(ctx context.Context, holder string, held, maxTerm int64, unchanged revision) (*electionRow, error) {
 	o := &e.opts
 	res, err := e.p.do(ctx, "campaign in election", e.name, engine.Statement{SQL: acquireOrRenewSQL, Returning: true, Args: []engine.Value{
@@ -97,7 +98,7 @@ func (e *Election) acquireOrRenew(ctx context.Context, holder string, held, maxT
 	return e.parse(res[0].Fields(0, 10))
 }
 
-// look reads the row; the zero row stands for none.
+// readRow reads the election's row. It returns a zero row if there is none.
 func (e *Election) readRow(ctx context.Context) (*electionRow, error) {
 	res, err := e.p.read(ctx, "look at election", e.name, engine.Statement{SQL: leaderSQL, Args: []engine.Value{engine.Text(e.name), e.p.now(0)}})
 	if err != nil {

@@ -70,13 +70,13 @@ type InvalidError = engine.InvalidError
 
 func invalid(field, reason string) error { return &InvalidError{Field: field, Reason: reason} }
 
-// unsent is the failure of a request that was never sent.
+// unsent returns the error for a request that was never sent.
 func unsent(err error) error {
 	return &engine.Error{Op: "exec", Outcome: engine.NotApplied, Err: err}
 }
 
-// doubtful returns the failure of a request that was sent before without an answer: then the
-// outcome is unknown, whatever the last attempt met.
+// asUnknownOutcome changes an error's outcome from not applied to unknown, and returns other errors unchanged. Use it
+// if an earlier attempt got no response, because that attempt may have been applied whatever happened to the last one.
 func asUnknownOutcome(err error) error {
 	if engine.OutcomeOf(err) != engine.NotApplied {
 		return err
@@ -94,8 +94,8 @@ func asUnknownOutcome(err error) error {
 	return unknown
 }
 
-// passing reports whether the same request may succeed later: the database is
-// unavailable for now, or the outcome is unknown.
+// isTransient reports whether the same request may succeed later, because the database is temporarily unavailable or
+// the outcome is unknown.
 func isTransient(err error) bool {
 	if err == nil || errors.Is(err, ErrClosed) || errors.Is(err, failure.ErrRowsMissing) {
 		return false

@@ -18,17 +18,17 @@ const (
 	kindWriteLock = "write lock"
 )
 
-// leaving is why a lease is given back before it ends.
+// releaseReason says why a lease is released before it expires.
 type releaseReason uint8
 
 const (
 	released releaseReason = iota // the holder has finished
-	unused                        // no holder ever knew of it
-	lapsed                        // the holder had already taken it for lost
+	unused                        // the lease was never handed to a caller
+	lapsed                        // the holder already considered the lease lost
 )
 
-// hold is what a holder knows about its lease. Once it is over it stays over: a
-// lease that ended is never taken back, even if the database would allow it.
+// hold is a holder's view of its lease. A hold ends permanently: it is never revived, even if the database would allow
+// that.
 type hold struct {
 	p     *Provider
 	kind  string
@@ -36,15 +36,15 @@ type hold struct {
 	token string
 	lease time.Duration
 
-	// renewal returns the statement that prolongs the lease. It returns no row if the
-	// lease is lost, else the token and how much later than asked for the lease ends.
+	// renewal returns the statement that extends the lease. That statement returns no row if the lease is lost.
+	// Otherwise it returns the token, and how much later the lease ends than was requested.
 	renewal func() engine.Statement
-	// vacating returns the list that gives the lease back. Its last statement changes a
-	// row if the lease was still held.
+	// releaseStatements returns the statements that release the lease. The last one changes a row if the lease was
+	// still held.
 	releaseStatements func(why releaseReason) []engine.Statement
-	// vacated reads whether the lease was released in time.
+	// wasReleased reads whether an earlier request released the lease before it expired.
 	wasReleased func(ctx context.Context) (bool, error)
-	// freed is called once, when it is over.
+	// onEnd is called once, when the hold ends.
 	onEnd func()
 
 	ctx    context.Context
@@ -53,21 +53,21 @@ type hold struct {
 	mu             sync.Mutex
 	until          time.Time
 	timer          *time.Timer
-	endCause       error // why it is over, or nil; set only when ctx has ended and freed was called
-	isReleasing    bool  // a release began: it is no longer certain, but not over
-	releaseUnknown bool  // a release was sent and not answered
+	endCause       error // why the hold has ended, or nil; set only after ctx has ended and onEnd was called
+	isReleasing    bool  // a release has begun, so the hold is invalid even if it has not ended
+	releaseUnknown bool  // a release was sent, and its outcome is unknown
 
-	isGivenUp atomic.Bool // it is over, or Release has returned; its value may acquire again
+	isGivenUp atomic.Bool // the hold has ended or Release has returned, so its Lock or RWLock may acquire again
 
-	due     time.Time   // of the next renewal in the background; guarded by Provider.mu
-	failing atomic.Bool // the last renewal failed; after a stall two may overlap
+	due     time.Time   // when the next background renewal is due; guarded by Provider.mu
+	failing atomic.Bool // the last renewal failed; atomic because two renewals may overlap after a stall
 
-	anchor *anchor             // if it is the lease of one
-	tie    atomic.Pointer[tie] // if it is that of a slot under one
+	anchor *anchor             // set if this is the lease of an anchor
+	tie    atomic.Pointer[tie] // set if this is the lease of a slot under an anchor
 }
 
-// start begins a hold whose lease was requested at the moment sent. It returns true,
-// or ErrLost if the lease has ended already.
+// start begins a hold whose lease was requested at the time sent. It returns true, or false and ErrLost if the lease
+// has already expired.
 func (h *hold) start(sent time.Time) (bool, error) {
 	until := sent.Add(h.lease)
 	left := time.Until(until)
@@ -82,7 +82,7 @@ func (h *hold) start(sent time.Time) (bool, error) {
 	return true, nil
 }
 
-// tick ends the hold if its time is up.
+// tick is called by the hold's timer. It ends the hold, or resets the timer if the lease has been extended.
 func (h *hold) tick() {
 	h.mu.Lock()
 	defer h.mu.Unlock()
@@ -99,7 +99,8 @@ func (h *hold) end(why error) {
 	h.endLocked(why)
 }
 
-// endLocked makes it over, unless it is. After that it may be acquired again.
+// endLocked ends the hold, unless it has already ended. Its Lock or RWLock may then acquire again. The caller must hold
+// h.mu.
 func (h *hold) endLocked(why error) {
 	if h.endCause != nil {
 		return
@@ -107,7 +108,7 @@ func (h *hold) endLocked(why error) {
 	h.timer.Stop()
 	if h.p.stopKeepAlive(h) && why == ErrLost {
 		h.p.lost.Add(1)
-		if !isSlot(h.name) { // those are lost together, and told once
+		if !isSlot(h.name) { // slots are lost together, so Slots.logLoss logs them once
 			h.p.log.Warn("coordination: a lease is lost", "kind", h.kind, "name", h.name)
 		}
 	}
@@ -117,8 +118,8 @@ func (h *hold) endLocked(why error) {
 	h.endCause = why
 }
 
-// extend notes that the lease was renewed by a request made at the moment sent. It
-// returns false if the holder had taken it for lost by then.
+// extend records that a request sent at the time sent has renewed the lease. It returns false if the hold has already
+// expired or ended.
 func (h *hold) extend(sent time.Time) bool {
 	h.mu.Lock()
 	defer h.mu.Unlock()
@@ -131,12 +132,12 @@ func (h *hold) extend(sent time.Time) bool {
 	return h.endCause == nil
 }
 
-// state returns nil while it is certain that the lease is held.
+// state returns nil while the lease is certainly held, and otherwise ErrLost or ErrNotHeld.
 func (h *hold) state() error {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	if !time.Now().Before(h.until) {
-		h.endLocked(ErrLost) // the timer is about to
+		h.endLocked(ErrLost) // the timer may not have fired yet
 	}
 	if h.endCause == nil && h.isReleasing {
 		return ErrNotHeld
@@ -150,6 +151,7 @@ func (h *hold) isOver() bool {
 	return h.endCause != nil
 }
 
+// fail wraps err in an [*Error] for an operation on this hold, replacing any such wrapper that err already has.
 func (h *hold) fail(op string, err error) error {
 	if e, ok := errors.AsType[*Error](err); ok {
 		err = e.Err
@@ -196,7 +198,8 @@ func (h *hold) Renew(ctx context.Context) error {
 	return nil
 }
 
-// order puts all that locks rows of one name side by side.
+// order returns the sort key of the hold's operations. All operations that lock rows of one name have the same key: see
+// operation.order.
 func (h *hold) order() string {
 	if h.kind == kindLock {
 		return "lock " + h.name
@@ -204,8 +207,8 @@ func (h *hold) order() string {
 	return "rwlock " + h.name
 }
 
-// renewals returns what renewal statements have returned: by token, how much later
-// than asked for the lease ends.
+// parseRenewals decodes the result of a renewal statement. It maps the token of each renewed lease to how many
+// microseconds later the lease ends than was requested.
 func parseRenewals(res *engine.Result) map[string]int64 {
 	m := make(map[string]int64, res.Len())
 	for i := range res.Len() {
@@ -216,12 +219,13 @@ func parseRenewals(res *engine.Result) map[string]int64 {
 	return m
 }
 
-// renewed takes the answer to a renewal that was sent at the moment sent.
+// applyRenewal extends or ends the hold after a renewal that was sent at the time sent. renewed is the result of
+// parseRenewals, and the lease is lost if its token is missing there.
 func (h *hold) applyRenewal(sent time.Time, renewed map[string]int64) error {
 	beyond, found := renewed[h.token]
 	if !found {
 		h.mu.Lock()
-		if !h.isReleasing { // otherwise the release explains it
+		if !h.isReleasing { // a release also makes the renewal find no row
 			h.endLocked(ErrLost)
 		}
 		h.mu.Unlock()
@@ -233,12 +237,13 @@ func (h *hold) applyRenewal(sent time.Time, renewed map[string]int64) error {
 	return h.prolong(sent)
 }
 
-// prolong takes a successful renewal that was sent at the moment sent.
+// prolong extends the hold after a successful renewal that was sent at the time sent. If the hold has ended in the
+// meantime, it returns the cause.
 func (h *hold) prolong(sent time.Time) error {
 	if !h.extend(sent) {
 		over := h.state()
 		if over == ErrLost {
-			// The answer came too late. The row must not stay behind without an owner.
+			// The response arrived after the hold had expired. Release the renewed lease, which no longer has an owner.
 			h.abandon(lapsed)
 		}
 		return over
@@ -272,7 +277,7 @@ func (h *hold) Release(ctx context.Context) error {
 		}
 		answer <- asUnknownOutcome(err)
 		if isFirst {
-			_ = h.p.retryDuringOutage(err, h.Until(), func() error { // the caller has been told
+			_ = h.p.retryDuringOutage(err, h.Until(), func() error { // the caller already has its error
 				if h.isOver() {
 					return nil
 				}
@@ -299,7 +304,8 @@ func (h *hold) Release(ctx context.Context) error {
 	return nil
 }
 
-// beginLeaving ends the hold for its holder, and stops its renewals. If the hold is already over, it returns why.
+// beginRelease makes the hold invalid, cancels its context and stops its renewals. If the hold has already ended, it
+// returns the cause.
 func (h *hold) beginRelease() error {
 	h.mu.Lock()
 	if h.endCause != nil {
@@ -313,7 +319,7 @@ func (h *hold) beginRelease() error {
 	return nil
 }
 
-// vacate sends the release, and finds out what became of it.
+// vacate sends the release and determines its outcome. It ends the hold, unless a request fails.
 func (h *hold) vacate(ctx context.Context) error {
 	done := false
 	err := resendUntilDefinite(ctx, h.p.limit, func(ctx context.Context) error {
@@ -328,7 +334,8 @@ func (h *hold) vacate(ctx context.Context) error {
 		return err
 	})
 	if err == nil && !done {
-		// An earlier request may have done it, ours or one that a node repeated.
+		// An earlier copy of the request may have released the lease. This process or a database node may have resent
+		// it.
 		done, err = h.wasReleased(ctx)
 	}
 	switch {
@@ -353,11 +360,12 @@ func (h *hold) isReleaseUnknown() bool {
 	return h.releaseUnknown
 }
 
-// errUntold: too much has happened since to know.
+// errOutcomeOverwritten means that a later holder has changed the row, which no longer shows whether a release
+// succeeded.
 var errOutcomeOverwritten = errors.New("other processes have held the lease since, so its row no longer shows the outcome")
 
-// abandon gives back in the background what is not used. It goes behind the
-// request that may still acquire it.
+// abandon releases, in the background, a lease that no caller is using. The release is queued behind any request with
+// the same token, because that request may still acquire the lease.
 func (h *hold) abandon(why releaseReason) {
 	h.p.spawn(func(ctx context.Context) {
 		release := func() error {

@@ -13,11 +13,11 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// A named holder uses the same token again and again, so the token cannot tell a delayed
-// request from a current one. Each write therefore names the revision that was read.
+// A named holder reuses its token, so the token cannot distinguish a delayed request from a current one. Each write is
+// therefore conditional on the revision that was read.
 //
-// A row that never gave out a fencing token is deleted on release. A new row starts at a
-// random version, so that a version read before the deletion does not match it.
+// A row that never issued a fencing token is deleted on release. A new row starts at a random version, so that a
+// version that was read before the deletion does not match it.
 const (
 	leaseReadSQL    = `SELECT token,version,lease_us,deadline_us-?2 AS remaining FROM quorate_locks WHERE name=?1`
 	leaseAcquireSQL = `INSERT INTO quorate_locks(name,token,released,fence,version,lease_us,deadline_us) VALUES(?1,?3,?8,0,?4,?5,?6)
@@ -88,8 +88,8 @@ func checkLease(name, holder string) error {
 	return cmp.Or(checkName("lock", name), names.Check("holder", holder, maxHolder))
 }
 
-// changeLease reads a row and sends what decide returns for it, until a write changes the row
-// or decide returns nothing.
+// changeLease reads a lease's row, and sends the statements that decide returns for it. It repeats that until a write
+// changes the row or decide returns nil.
 func (p *Provider) changeLease(ctx context.Context, op, name string, decide func(leaseRow) []engine.Statement) (changed bool, err error) {
 	wrote := false
 	err = resendUntilDefinite(ctx, p.limit, func(ctx context.Context) error {
@@ -119,7 +119,7 @@ func (p *Provider) changeLease(ctx context.Context, op, name string, decide func
 	return changed, err
 }
 
-// leaseRow is a row of quorate_locks. The token of a vacant or missing one is empty.
+// leaseRow is a row of quorate_locks. Its token is empty if the row is vacant or missing.
 type leaseRow struct {
 	token     string
 	version   int64
@@ -154,8 +154,8 @@ func (p *Provider) leaseHeld(name string, row leaseRow) bool {
 	return !p.skewedLeases.expired(name, row)
 }
 
-// leaseWatch times leases on the monotonic clock when their deadlines are too far away to be
-// true by this process's clock.
+// leaseWatch times leases on the monotonic clock. It is used for rows whose deadline is more than their ttl ahead,
+// which means that a clock is or was wrong.
 type leaseWatch struct {
 	mu     sync.Mutex
 	ends   map[leaseVersion]time.Time

@@ -9,15 +9,16 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// abandonedAfter is for how long a lease has expired when its row goes, and the pause between two sweeps.
+// abandonedAfter is how long after its expiry a lease's row is deleted. It is also the pause between two sweeps.
 const abandonedAfter = time.Hour
 
-// An index by deadline would cost each renewal, so a sweep goes through all locks, page by page. The
-// epoch of slots has no fence either, but no token.
+// abandonedSQL reads one page of locks, with the version of each abandoned lease. A sweep scans all locks, because an
+// index by deadline would slow down every renewal. The row of the slots' epoch has no fence either, but is excluded
+// because it has no token.
 const abandonedSQL = `SELECT name,CASE WHEN fence=0 AND token<>'' AND deadline_us<?2 THEN version END AS abandoned,token FROM quorate_locks WHERE name>?1 ORDER BY name LIMIT ?3`
 
-// sweepLeases begins to remove the rows of leases that nobody has released. That needs a clock by which
-// all processes judge: with its own, one that is ahead would end the leases of all others.
+// sweepLeases starts the sweep of leases that were never released, unless it is already running. The sweep requires a
+// clock that all processes share. Otherwise a process whose clock is ahead would delete the leases of all others.
 func (p *Provider) sweepLeases() {
 	if _, own := p.eng.(clock.Own); !own && !p.traits.OwnClock && !p.noSharedClock {
 		p.leaseSweeper.Do(func() { p.keepSweeping(abandonedAfter, p.removeAbandoned) })

@@ -65,15 +65,16 @@ type Limiter struct {
 	burst    int64
 }
 
-// A row is removed when its tat has passed, which changes nothing for the key. stamp is the
-// latest instant of any call, and granted the number of calls that the last write allowed.
+// A row of quorate_limits is deleted once its tat has passed, which does not change the key's allowance. stamp is the
+// latest time of any call, and granted is the number of calls that the last write allowed.
 
-// maxOvertaking is how much older than its row a request's instant may be. A greater difference means that the clock
-// was set back.
+// maxOvertaking is how much earlier than its row's stamp a request's time may be. A greater difference means that the
+// clock was set back.
 const maxOvertaking = 10 * time.Second
 
-// allowStatements charges up to ?6 calls of ?4 each, as far as the capacity ?5 lasts. It always returns the row, so a refusal is
-// explained by the state that caused it. ?3 is now, and ?7 is maxOvertaking later.
+// allowStatements charges up to ?6 calls that cost ?4 each, as many as fit into the capacity ?5. It always returns the
+// row, so the decision on a refused call is based on the state that caused the refusal. ?3 is the current time, and ?7
+// is maxOvertaking later.
 var allowStatements = [...]string{
 	engine.SQLite:     allowStatement("", "min", "max"),
 	engine.PostgreSQL: allowStatement("quorate_limits.", "least", "greatest"),
@@ -142,7 +143,7 @@ func (l *Limiter) Allow(ctx context.Context, key string, cost int64) (Decision, 
 	}
 	c := charge{l.name, key, l.unit * cost, l.capacity}
 	times := func(n int) []engine.Statement { return []engine.Statement{l.p.charging(c, int64(n))} }
-	// The name puts the charges of a request in order, as locking rows demands.
+	// The name sorts the charges of a request by key, so that all requests lock rows in the same order.
 	a := l.p.doOn(ctx, l.p.bulkWrites, "charge limiter", l.name+"/"+key, payload{stmts: times(1), identity: c, times: times})
 	if a.err != nil {
 		return Decision{}, a.err
@@ -154,7 +155,8 @@ func (l *Limiter) Allow(ctx context.Context, key string, cost int64) (Decision, 
 	if !ok {
 		return Decision{}, &Error{"charge limiter", l.name, errStored}
 	}
-	// Each of the calls that shared the statement gets the decision that it would have got in its turn.
+	// Each call that shared the statement gets the decision that it would have got if the calls had run in order of
+	// rank.
 	rank := int64(a.rank)
 	chargedLater := max(granted-1-rank, 0) * c.amount
 	return l.decide(tat-chargedLater-stamp, c.amount, rank < granted), nil
@@ -166,7 +168,7 @@ type charge struct {
 	amount, capacity int64
 }
 
-// charging returns the statement for n such calls.
+// charging returns the statement that charges c up to n times.
 func (p *Provider) charging(c charge, n int64) engine.Statement {
 	return engine.Statement{SQL: allowStatements[p.traits.Dialect], Returning: true, Args: []engine.Value{
 		engine.Text(c.limiter), stored(c.key), p.now(0),
@@ -198,7 +200,7 @@ func (l *Limiter) Reset(ctx context.Context, key string) error {
 	return err
 }
 
-// gap returns how far tat is ahead, in microseconds.
+// gap returns how far the key's tat is ahead of the current time, in microseconds.
 func (l *Limiter) gap(ctx context.Context, key string) (int64, error) {
 	res, err := l.p.readBulk(ctx, "read limiter", l.name, statement(peekSQL, engine.Text(l.name), stored(key), l.p.now(0)))
 	if err != nil || res[0].Len() == 0 {
@@ -211,8 +213,8 @@ func (l *Limiter) gap(ctx context.Context, key string) (int64, error) {
 	return gap, nil
 }
 
-// decide returns the decision on a key whose tat is gap ahead, after the charge if it was
-// allowed.
+// decide returns the decision for a key whose tat is gap microseconds ahead. If the call was allowed, gap includes its
+// charge.
 func (l *Limiter) decide(gap, charge int64, allowed bool) Decision {
 	gap = min(max(gap, 0), l.capacity)
 	d := Decision{

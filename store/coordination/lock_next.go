@@ -7,11 +7,13 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// A process that takes a lock again at once is always quicker than one that polls. So a waiter that has seen the lock
-// change hands puts itself down as next, unless another has. The column released then has the form ">RELEASED NEXT".
+// A process that acquires a lock again immediately is always faster than one that polls. A waiter that has seen the
+// lock change hands therefore reserves it, unless another waiter already has. The column released then has the form
+// ">RELEASED NEXT", where RELEASED is its previous value and NEXT is the waiter's token.
 //
-// The next release does not vacate the row, but moves that text into token, with a short lease. Only the waiter can take
-// over such a token. To everybody else, including release 0.12, it is a holder like any other, whose death they can see.
+// The next release does not vacate the row, but moves that text into the column token, with a short lease. Only the
+// waiter can take over such a token. All other processes, even in release 0.12, treat it as an ordinary holder, and can
+// detect the waiter's death.
 const (
 	hasNext      = `released LIKE '>%'`
 	isNext       = ` LIKE '>% '||?2`
@@ -22,16 +24,18 @@ const (
 	declineSQL    = `UPDATE quorate_locks SET token='',version=version+1,deadline_us=0 WHERE name=?1 AND token` + isNext
 )
 
-// turnLength is how long a released lock is kept for the next waiter.
+// reservationLength returns how long a released lock stays reserved for the next waiter.
 func (l *Lock) reservationLength() time.Duration { return time.Second + 2*l.opts.RetryInterval }
 
-// leavingLine returns the statements by which a waiter is no longer next.
+// cancellingReservation returns the statements that cancel a waiter's reservation, before or after the holder's
+// release.
 func (l *Lock) cancellingReservation(token string) []engine.Statement {
 	name, next := engine.Text(l.name), engine.Text(token)
 	return []engine.Statement{statement(clearNextSQL, name, next), statement(declineSQL, name, next)}
 }
 
-// cutNext divides the column released, or a token. next is empty if the text names no waiter.
+// cutNext splits a text of the form ">RELEASED NEXT" from the column released or token. It returns any other text
+// unchanged, with an empty next.
 func cutNext(text string) (released, next string) {
 	both, hasNext := strings.CutPrefix(text, ">")
 	if !hasNext {

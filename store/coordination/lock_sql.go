@@ -9,20 +9,21 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// Rows of quorate_locks with a fence are never deleted, since fences must only grow. A row is
-// vacant if deadline_us is 0; then token is empty, unless a tied slot was abandoned.
-// version changes with every write.
-// released is the token of the latest holder that released in time. It tells a release
-// whose answer was lost from a lease that was lost, and keeps an acquire that arrives
-// after the release of its own token from taking the lock.
+// Rows of quorate_locks that have a fence are never deleted, because fences must only grow. A row is vacant if
+// deadline_us is 0. Its token is then empty, unless a slot was abandoned. version changes with every write, except a
+// write that only changes the column released.
 //
-// A restored database does not know which fences it has given out. So a fence is at least the present time in
-// microseconds, which counting cannot overtake. The same holds for generations and terms.
+// released is the token of the latest holder that released in time. It distinguishes a release whose response was lost
+// from a lease that was lost. It also prevents an acquisition from taking the lock if it arrives after the release of
+// its own token.
+//
+// A restored database does not know which fences it has issued. A fence is therefore at least the current time in
+// microseconds, which grows faster than acquisitions can count. The same applies to generations and terms.
 
-// lockAcquireSQL takes a lock that is vacant or expired, or whose holder ?7 was seen to be
-// dead at version ?6. For its live holder, whose answer was lost, it renews. ?4 is the
-// instant, ?5 the new deadline; a request that arrives late must not shorten a lease,
-// nor that of a slot which was tied meanwhile. ?8 is the least fence.
+// lockAcquireSQL acquires a lock that is vacant, expired or reserved for the token ?2, or whose holder ?7 was seen to
+// be dead at version ?6. If ?2 already holds the lock, an earlier response was lost, and the statement renews the
+// lease. A late request never shortens a lease, including the lease of a slot that has been tied in the meantime. ?4 is
+// the expiry cutoff, ?5 the new deadline, and ?8 the minimum fence.
 const lockAcquireSQL = `INSERT INTO quorate_locks(name,token,released,fence,version,lease_us,deadline_us) VALUES(?1,?2,'',?8,1,?3,?5)
 ON CONFLICT(name) DO UPDATE SET
 fence=CASE WHEN quorate_locks.token=?2 AND quorate_locks.deadline_us>?4 THEN quorate_locks.fence ELSE ` + nextFence + ` END,
@@ -44,7 +45,7 @@ func (p *Provider) lockAcquire(name, token string, lease time.Duration, seen rev
 	}}
 }
 
-// lockRenewSQL prolongs a live lease of this token, and nothing else.
+// lockRenewSQL extends the lease of the token ?2, but only if that lease is still live.
 const lockRenewSQL = `UPDATE quorate_locks SET version=version+1,deadline_us=CASE WHEN deadline_us>?4 THEN deadline_us ELSE ?4 END
 WHERE name=?1 AND token=?2 AND deadline_us>?3 RETURNING token,deadline_us-?4 AS beyond`
 
@@ -54,8 +55,8 @@ func (p *Provider) lockRenew(name, token string, lease time.Duration) engine.Sta
 	}}
 }
 
-// lockRenewManySQL is lockRenewSQL for several locks, each by the lease in its row. The
-// names are there for the index: no token is in two rows.
+// lockRenewManySQL begins a statement like lockRenewSQL for several locks, which extends each by the lease in its row.
+// The tokens alone identify the rows. The names are listed so that the statement can use the index.
 const lockRenewManySQL = `UPDATE quorate_locks SET version=version+1,deadline_us=CASE WHEN deadline_us>lease_us+?2 THEN deadline_us ELSE lease_us+?2 END
 WHERE deadline_us>?1 AND name IN (`
 
@@ -81,13 +82,14 @@ func (p *Provider) lockRenewMany(holds []*hold) engine.Statement {
 	return engine.Statement{SQL: sql.String(), Args: args, Returning: true}
 }
 
-// lockReleaseSQL vacates the row, or keeps it for the next waiter with the lease ?4 and the deadline ?5: see lock_next.go.
+// lockReleaseSQL vacates the row, or reserves it for the next waiter with the lease ?4 and the deadline ?5: see
+// lock_next.go.
 const lockReleaseSQL = `UPDATE quorate_locks SET token=CASE WHEN ` + hasNextOther + ` THEN released ELSE '' END,
 deadline_us=CASE WHEN ` + hasNextOther + ` THEN ?5 ELSE 0 END,lease_us=?4,released=?2,version=version+1
 WHERE name=?1 AND token=?2 AND deadline_us>?3`
 
-// lockLingerSQL releases a lock that stays closed for a while, under a token that
-// nobody has and no process is known by.
+// lockLingerSQL releases a lock that must stay unavailable because of [LockOptions.MinHold]. The new token ?4 belongs
+// to no holder and names no process, so the lock is not freed early if this process dies.
 const lockLingerSQL = `UPDATE quorate_locks SET token=?4,released=?2,version=version+1,lease_us=?5,deadline_us=?6
 WHERE name=?1 AND token=?2 AND deadline_us>?3`
 

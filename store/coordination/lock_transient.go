@@ -8,11 +8,11 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// transient is set, through [hidden.Of], for a lock that gives out no fencing token, and so needs no row once it is
-// released. The fleet takes one for each event that runs outside its owner. It excludes an ordinary lock of the same name,
-// whose row stays.
+// transient is set, through [hidden.Of], for a lock that issues no fencing token, and so needs no row once it is
+// released. The fleet takes such a lock for each event that runs outside its owner. A transient lock and an ordinary
+// lock of the same name exclude each other, and the ordinary lock's row is never deleted.
 //
-// A new row starts at a random version, as that of a lease does. So its version does not repeat that of a deleted row.
+// A new row starts at a random version, as in lease.go, so that it does not repeat the version of a deleted row.
 type transient = hidden.Field[bool]
 
 // transientAcquireSQL is lockAcquireSQL without a fence. ?8 is the version of a new row.
@@ -31,7 +31,8 @@ func (l *Lock) acquiring(token string, seen revision) engine.Statement {
 	return stmt
 }
 
-// releasing returns the statements that give the lock back.
+// releasing returns the statements that release the lock. If linger is positive, the lock stays unavailable for that
+// long.
 func (l *Lock) releasing(token string, linger time.Duration) []engine.Statement {
 	stmts := []engine.Statement{l.p.lockRelease(l.name, token, linger, l.reservationLength())}
 	if *hidden.Of(&l.transient) {

@@ -9,22 +9,24 @@ import (
 	"syscall"
 )
 
-// Machines that were restored from one snapshot have the same boot id and namespaces, and none has the
-// others' processes. So that a process is missing proves its end only where it has left its mark.
+// Machines that were restored from one snapshot have the same boot id and namespaces, but cannot see each other's
+// processes. A missing process therefore proves a death only on the machine where that process ran. To identify that
+// machine, each process writes a random mark into a file there.
 //
-// Each user has one file of marks, in which a mark's first digits choose its place. So nothing has to be
-// removed. A mark that was overwritten, or could not be written, only makes others wait for the lease.
+// Each user has one file of marks. A mark's first digits determine its offset in the file, so nothing ever has to be
+// removed. If a mark is overwritten or cannot be written, other processes merely wait for the lease to expire.
 
 const (
 	markFolder = "/dev/shm" // in memory, so no other machine has it mounted
 	markFile   = "quorate-processes-"
 	markSize   = 12
 
-	// Anybody may have put a link or a pipe there.
+	// Any user could have put a symbolic link or a pipe at the file's path.
 	markFlags = syscall.O_NOFOLLOW | syscall.O_NONBLOCK
 )
 
-// leaveMark returns a new mark, which it has tried to write into a folder.
+// leaveMark returns a new mark, and tries to write it into this user's file in folder. hasMark shows whether it
+// succeeded.
 func leaveMark(folder string) string {
 	random := make([]byte, markSize/2)
 	_, _ = rand.Read(random) // it never fails
@@ -62,7 +64,8 @@ func hasMark(folder, mark string) bool {
 	return false
 }
 
+// placeOf returns the offset of a mark in a file of marks.
 func placeOf(mark string) int64 {
-	n, _ := strconv.ParseUint(mark[:4], 16, 16) // other text is compared with the first place
+	n, _ := strconv.ParseUint(mark[:4], 16, 16) // a malformed mark gets the offset 0
 	return int64(n) * markSize
 }

@@ -28,8 +28,8 @@ func (e *NameError) Error() string {
 // Is reports whether target is ErrInvalidName or ErrInvalid.
 func (e *NameError) Is(target error) bool { return target == ErrInvalidName || target == ErrInvalid }
 
-// checkName returns a [*NameError] unless name has 1 to 200 bytes, begins with a
-// letter or digit, and goes on with those and . _ : / -, all of them ASCII.
+// checkName returns a [*NameError] unless name has 1 to 200 bytes from A-Z a-z 0-9 . _ : / - and begins with a letter
+// or digit.
 func checkName(kind, name string) error {
 	switch {
 	case name == "":

@@ -17,7 +17,7 @@ type options struct {
 	isLimitStrict bool // WithTimeLimit was passed
 	sweepInterval time.Duration
 	noSharedClock bool
-	clock         func() int64 // microseconds, in place of the engine's clock; only in tests
+	clock         func() int64 // replaces the engine's clock in tests; returns Unix microseconds
 }
 
 func newOptions(opts []Option) (options, error) {

@@ -8,16 +8,16 @@ import (
 	"github.com/quorate/quorate/internal/sql/lease"
 )
 
-// Each token ends in @ and the identity of the process that made it: the host, since
-// it booted, with its PID namespace; the mark that the process has left there; the process
-// id; and when the process started. So another process on the same host sees at once that a
-// holder has died, and need not wait for the lease. Across hosts, and where an identity cannot
-// be had, the lease decides.
+// Each token ends in @ and the identity of the process that created it. The identity has four parts: a hash of the
+// host's boot id and namespaces, the process's mark (see mark_linux.go), the process id, and the process's start time.
+// Another process on the same host can thus see immediately that a holder has died, and need not wait for the lease to
+// expire. Across hosts, or if no identity is available, a holder keeps its lease until it expires.
 
-// newToken returns a token that nobody else has: 130 random bits, and this process.
+// newToken returns a unique token, which consists of 130 random bits and the identity of this process.
 func newToken() string { return lease.TokenPrefix + rand.Text() + "@" + thisProcess() }
 
-// tokenFor returns a new token for a lock. Those of slots also name the provider and the worker.
+// tokenFor returns a new token for a lock. The tokens of slots, memberships and anchors also name the provider and the
+// worker.
 func (p *Provider) tokenFor(lock string) string {
 	if isSlot(lock) {
 		return strings.Replace(newToken(), "@", "+"+p.id+lease.WorkerTag()+"@", 1)
@@ -25,7 +25,7 @@ func (p *Provider) tokenFor(lock string) string {
 	return newToken()
 }
 
-// providerOf returns the provider in the token of a slot or member.
+// providerOf returns the id of the provider in the token of a slot or member.
 func providerOf(token string) string {
 	token, _, _ = strings.Cut(token, "~")
 	_, id, _ := strings.Cut(token, "+")
@@ -40,7 +40,7 @@ func hostOf(token string) string {
 	return host
 }
 
-// liveness asks the system only once about each process among the rows of one read.
+// liveness caches which processes are dead, so that the rows of one read cause only one check for each process.
 type liveness struct {
 	mu    sync.Mutex
 	ended map[string]bool // by identity
@@ -61,7 +61,7 @@ func (l *liveness) dead(token string) bool {
 	return ended
 }
 
-// dead reports whether the process that made a token has surely ended.
+// dead reports whether the process that created a token has certainly ended.
 func dead(token string) bool {
 	i := strings.LastIndexByte(token, '@')
 	return i >= 0 && processEnded(token[i+1:])

@@ -10,8 +10,8 @@ import (
 	"syscall"
 )
 
-// thisProcess returns the identity of this process, or "" if it cannot be had: where
-// /proc is missing, or shows another PID namespace, and where no mark can be left.
+// thisProcess returns the identity of this process. It returns "" if /proc is missing or shows another PID namespace,
+// or if the process's mark cannot be written.
 var thisProcess = sync.OnceValue(func() string {
 	pid := strconv.Itoa(os.Getpid())
 	boot, err := os.ReadFile("/proc/sys/kernel/random/boot_id")
@@ -26,7 +26,7 @@ var thisProcess = sync.OnceValue(func() string {
 	if !hasMark(markFolder, mark) {
 		return ""
 	}
-	clock, _ := os.Readlink("/proc/self/ns/time") // start times count by it; older kernels have none
+	clock, _ := os.Readlink("/proc/self/ns/time") // start times depend on it; older kernels have none
 	host := sha256.Sum256([]byte(string(boot) + pids + clock))
 	return hex.EncodeToString(host[:8]) + "-" + mark + "." + pid + "." + started
 })
@@ -49,7 +49,7 @@ func processEnded(identity string) bool {
 	return isGone(n, started) && hasMark(markFolder, mark)
 }
 
-// isGone reports whether this machine has no running process of that id and start time.
+// isGone reports whether this machine has no running process with that id and start time.
 func isGone(pid int, started string) bool {
 	if syscall.Kill(pid, 0) == syscall.ESRCH {
 		return true
@@ -60,8 +60,8 @@ func isGone(pid int, started string) bool {
 	return exited || idReused
 }
 
-// processState returns the state of a process, such as R or Z, and when it started, in
-// ticks since the boot; or "" if that cannot be read.
+// processState returns the state of a process, such as R or Z, and its start time in clock ticks since boot. Both are
+// empty if they cannot be read.
 func processState(pid string) (state, started string) {
 	stat, err := os.ReadFile("/proc/" + pid + "/stat")
 	if err != nil {

@@ -33,8 +33,8 @@ type Provider struct {
 
 	readGroups readGroups
 	slots      slotWatch
-	id         string // random; in the tokens of slots
-	phase      int64  // of the times at which elections and slots wake, in nanoseconds
+	id         string // random; part of the tokens of slots
+	phase      int64  // offsets the grid of nextTick, in nanoseconds
 
 	silence      silence
 	skewedLeases leaseWatch
@@ -44,18 +44,18 @@ type Provider struct {
 	backlog      backlog
 	statistics   *statistics.Guard
 
-	ctx   context.Context // of background work; ends when Close gives up
+	ctx   context.Context // for background work; ends when Close has finished or stops waiting
 	abort context.CancelCauseFunc
 	quit  chan struct{} // closed when Close begins
 	tasks sync.WaitGroup
 
-	sweeper, leaseSweeper sync.Once // start them
+	sweeper, leaseSweeper sync.Once // each starts its sweep
 
 	mu      sync.Mutex
 	closed  bool
 	waiting map[string]*queue
 	renew   renewer
-	lost    atomic.Int64 // leases that were kept alive, and still lost
+	lost    atomic.Int64 // counts the leases that were lost despite automatic renewal
 }
 
 // New returns a provider on an open engine, such as a store's, and creates any missing tables.
@@ -144,7 +144,7 @@ func (p *Provider) Close(ctx context.Context) error {
 	return nil
 }
 
-// usable returns nil, or the error of a provider that is closed.
+// usable returns an error that matches [ErrClosed] once Close has begun, and nil before.
 func (p *Provider) usable() error {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -154,8 +154,8 @@ func (p *Provider) usable() error {
 	return nil
 }
 
-// spawn runs f on a goroutine for which Close waits. It returns false if the
-// provider is closed; then f does not run. The context ends when Close gives up.
+// spawn runs f on a goroutine for which Close waits. If the provider is closed, it returns false and does not run f.
+// The context of f ends when Close stops waiting.
 func (p *Provider) spawn(f func(ctx context.Context)) bool {
 	p.mu.Lock()
 	defer p.mu.Unlock()

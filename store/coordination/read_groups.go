@@ -10,26 +10,27 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// looks lets the regular looks of all [Slots] of a provider travel in one request: see slotWatch, which
-// wakes them at about the same time.
+// readGroups combines the periodic reads of all [Slots] of a provider into one request. slotWatch wakes them at about
+// the same time.
 type readGroups struct {
 	mu   sync.Mutex
-	next *readGroup // nil if none is about to leave
+	next *readGroup // the group that has not been sent yet, or nil
 }
 
-// looking is a request that others may still join.
+// readGroup is one request, to which callers add their queries until it is sent.
 type readGroup struct {
 	stmts  []engine.Statement
-	isPoll bool // all who have joined are polling: see [enginectx.Poll]
+	isPoll bool // all callers in the group are polling: see [enginectx.Poll]
 	done   chan struct{}
 	answer
 	processes liveness
 }
 
-// lookPause is how long a look waits for others.
+// readGroupDelay is how long a group waits for more queries before it is sent.
 const readGroupDelay = 5 * time.Millisecond
 
-// lookTogether runs queries as do does, a moment later.
+// readInGroup adds queries to the next group, and returns their results. It also returns the group's shared record of
+// which processes are dead.
 func (p *Provider) readInGroup(ctx context.Context, stmts []engine.Statement) ([]engine.Result, *liveness, error) {
 	p.readGroups.mu.Lock()
 	g := p.readGroups.next
@@ -56,7 +57,7 @@ func (p *Provider) readInGroup(ctx context.Context, stmts []engine.Statement) ([
 	return g.results[from : from+len(stmts)], &g.processes, nil
 }
 
-// leave sends a look when others have had time to join it.
+// sendReadGroup waits for readGroupDelay, closes the group to further queries, and sends it.
 func (p *Provider) sendReadGroup(ctx context.Context, g *readGroup) {
 	defer close(g.done)
 	retry.Sleep(ctx, readGroupDelay)

@@ -14,20 +14,18 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// renewer keeps leases alive. What is due at about the same time goes in one request, so
-// leases that were taken one by one soon fall together. Its requests do not queue behind
-// others, nor behind each other: one that hangs delays only its own leases. It is guarded by
-// Provider.mu.
+// renewer keeps leases alive. Renewals that are due at about the same time share a request, so leases that were
+// acquired separately are soon renewed together. Its requests bypass the provider's queues and run concurrently, so a
+// request that hangs delays only its own leases. It is guarded by Provider.mu.
 type renewer struct {
 	holds map[*hold]struct{}
-	wake  chan struct{} // tells the goroutine to look again; nil if it does not run
-	next  time.Time     // when it looks again by itself; zero if it is about to
+	wake  chan struct{} // wakes renewLoop; nil if that is not running
+	next  time.Time     // when renewLoop wakes by itself; zero if it is about to scan the holds
 }
 
-// A lease is renewed when a third of it has passed. What is due within an eighth of its
-// lease goes along; after a failure an eighth is also the pause before the next attempt. Of
-// the shortest lease that is long enough for an engine to drop the connections that fell
-// silent together with the one that was tried.
+// A lease is renewed when a third of it has passed (renewShare). Any other lease that is due within an eighth of its
+// length (renewWindow) joins the same request. An eighth is also the pause after a failed attempt. Even for the
+// shortest lease, that pause lets an engine drop the connections that went silent together with the one that failed.
 const (
 	renewShare  = 3
 	renewWindow = 8
@@ -41,8 +39,8 @@ func forRenewal(ctx context.Context) context.Context {
 	return enginectx.Renewal.Mark(enginectx.ByIndex.Mark(ctx))
 }
 
-// forUrgent is forRenewal for a request that has no time to wait for a busy connection. On PostgreSQL the mark of a
-// renewal can cause such a wait, and lets the request overtake nothing.
+// forUrgent is like forRenewal, for a request that has no time to wait for a busy connection. On PostgreSQL it omits
+// the renewal mark, which can cause such a wait there and gives the request no priority.
 func (p *Provider) forUrgent(ctx context.Context) context.Context {
 	if p.traits.Dialect == engine.PostgreSQL {
 		return enginectx.ByIndex.Mark(ctx)
@@ -50,7 +48,7 @@ func (p *Provider) forUrgent(ctx context.Context) context.Context {
 	return forRenewal(ctx)
 }
 
-// keep renews a hold whose lease was requested at the moment sent, until it is over.
+// keepAlive renews a hold in the background until it ends or is released. Its lease was requested at the time sent.
 func (p *Provider) keepAlive(h *hold, sent time.Time) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -69,14 +67,15 @@ func (p *Provider) keepAlive(h *hold, sent time.Time) {
 	p.renew.wakeBy(h.due)
 }
 
-// wakeBy makes sure that the goroutine looks no later than at. Each look goes through all holds.
+// wakeBy ensures that renewLoop scans the holds no later than at. It avoids a needless wake-up, because each scan
+// visits all holds.
 func (r *renewer) wakeBy(at time.Time) {
 	if at.Before(r.next) {
 		bell.Ring(r.wake)
 	}
 }
 
-// keepNoMore reports whether the hold was kept until now.
+// stopKeepAlive stops renewing a hold, and reports whether the hold was being renewed.
 func (p *Provider) stopKeepAlive(h *hold) bool {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -85,7 +84,7 @@ func (p *Provider) stopKeepAlive(h *hold) bool {
 	return wasRenewing
 }
 
-// renewals runs on the goroutine. It returns when there is nothing left to renew.
+// renewLoop starts each renewal when it is due. It returns when there is nothing left to renew, or the provider closes.
 func (p *Provider) renewLoop(ctx context.Context) {
 	timer := time.NewTimer(0)
 	defer timer.Stop()
@@ -111,8 +110,8 @@ func (p *Provider) renewLoop(ctx context.Context) {
 	}
 }
 
-// dueRenewals returns what is due, or how long to wait. A nil channel means that the
-// goroutine has nothing left to do.
+// dueRenewals returns the holds to renew now or, if there are none, how long to wait. If wake is nil, renewLoop must
+// return.
 func (p *Provider) dueRenewals() (due []*hold, wait time.Duration, wake chan struct{}) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -135,7 +134,7 @@ func (p *Provider) dueRenewals() (due []*hold, wait time.Duration, wake chan str
 	for h := range p.renew.holds {
 		window := h.lease / renewWindow
 		if isSlot(first.name) && isSlot(h.name) && h.lease == first.lease {
-			window = h.lease / renewShare // they are held for long, so bring them into step
+			window = h.lease / renewShare // slots are long-lived, so align their renewals
 		}
 		if h.due.Sub(now) <= window && !h.isTied() {
 			due = append(due, h)
@@ -145,21 +144,20 @@ func (p *Provider) dueRenewals() (due []*hold, wait time.Duration, wake chan str
 		slices.SortFunc(due, func(a, b *hold) int { return a.due.Compare(b.due) })
 		due = due[:maxRenewals]
 	}
-	// Where rows are locked one by one, requests that lock in the same order do not
-	// deadlock.
+	// On an engine with row locks, requests must lock rows in the same order, or they could deadlock.
 	slices.SortFunc(due, func(a, b *hold) int {
 		return cmp.Or(cmp.Compare(a.kind, b.kind), cmp.Compare(a.name, b.name), cmp.Compare(a.token, b.token))
 	})
 	for _, h := range due {
-		h.due = now.Add(h.lease/renewShare + h.lease/renewWindow) // unless this attempt ends before that
+		h.due = now.Add(h.lease/renewShare + h.lease/renewWindow) // replaced if this attempt ends earlier
 	}
 	return due, 0, p.renew.wake
 }
 
-// renewAll renews leases in one request and hands out the verdicts. With count, the renewals of
-// slots are only counted at first.
+// renewAll renews leases in one request, and applies the result to each hold. If count is true, it uses counted
+// renewals for slots, memberships and anchors, and repeats with ordinary renewals those whose count is short.
 func (p *Provider) renewAll(parent context.Context, due []*hold, count bool) {
-	sent := time.Now() // before an anchor chooses what it lists
+	sent := time.Now() // must precede an anchor's choice of its expected slots
 	stmts, parts := p.renewalList(due, count)
 	ctx, cancel := context.WithTimeout(parent, p.renewalTimeout(due))
 	defer cancel()
@@ -180,7 +178,8 @@ func (p *Provider) renewAll(parent context.Context, due []*hold, count bool) {
 		}
 	}
 	if len(due) > 1 && engine.HeldUp(err) {
-		// A transaction holds the row of one; the others are not to be lost for it.
+		// Another transaction has locked the row of one lease. Split the request, so that the other leases are not
+		// lost.
 		cancel()
 		stage, _ := heldup.Of(parent)
 		for _, part := range heldup.Split(due) {
@@ -218,7 +217,7 @@ func (p *Provider) renewAll(parent context.Context, due []*hold, count bool) {
 				}
 				continue
 			}
-			p.stopKeepAlive(h) // it may have ended just before its care began
+			p.stopKeepAlive(h) // the hold may have ended just before keepAlive added it
 		}
 	}
 	if len(unclear) > 0 {
@@ -241,7 +240,7 @@ func (p *Provider) renewalTimeout(due []*hold) time.Duration {
 	return shortest
 }
 
-// renewalFailed plans the next attempt.
+// renewalFailed schedules the next attempt for each hold. It logs only the first of a series of failures.
 func (p *Provider) renewalFailed(due []*hold, err error) {
 	if !due[0].failing.Load() {
 		p.log.Warn("coordination: renewing leases failed; trying again until they end", "leases", len(due), "error", err)
@@ -260,14 +259,14 @@ func (p *Provider) nextRenewal(h *hold, at time.Time) {
 	p.renew.wakeBy(h.due)
 }
 
-// renewalPart is what one statement renews.
+// renewalPart lists the holds that one statement renews.
 type renewalPart struct {
 	holds []*hold
 	ties  bool // the statement ties them to their anchor
 }
 
-// renewalList returns the statements that renew leases, and which each renews. Where
-// each statement costs much, one renews many locks.
+// renewalList returns the statements that renew the holds in due. parts[i] lists the holds of stmts[i]. On an engine
+// where each statement is expensive, one statement renews many locks. count has the same meaning as in renewAll.
 func (p *Provider) renewalList(due []*hold, count bool) (stmts []engine.Statement, parts []renewalPart) {
 	rows := max(1, min(p.traits.RowsPerStatement, (p.traits.MaxParams-2)/2))
 	for len(due) > 0 {

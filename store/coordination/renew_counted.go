@@ -5,10 +5,10 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// A process has hundreds of slots and memberships, and returning a row for each costs more than
-// renewing it. So their renewals are only counted. They change a row only in the usual case: the
-// lease is live, and the new deadline is not before the old one. If a count falls short, the
-// ordinary renewals follow and tell which lease it was, and why.
+// A process can have hundreds of slots and memberships, and returning a row for each costs more than renewing it. Their
+// renewals therefore return only the number of changed rows, and are called counted renewals. They change a row only in
+// the usual case: the lease is live, and the new deadline is not before the old one. If the count is too low, ordinary
+// renewals follow, which show which lease failed and why.
 
 // countedRenewal returns the statement that renews some slots, or some memberships. Their tokens must have the same
 // suffix. The SQL is short and the same for any number.

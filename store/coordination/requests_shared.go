@@ -11,10 +11,10 @@ import (
 // payload is what an operation sends.
 type payload struct {
 	stmts []engine.Statement
-	// identity, if not nil, is comparable. The operations of a request that have the same one are sent once, and all get
-	// the same results.
+	// identity is nil or a comparable value. The operations of a request that have the same non-nil identity are sent
+	// once, and all get the same results.
 	identity any
-	// times, if not nil, returns the statements that stand for n such operations.
+	// times, if not nil, returns the statements that replace n operations with this identity.
 	times func(n int) []engine.Statement
 }
 
@@ -49,7 +49,8 @@ func (q *requestQueue) sendBatch(ctx context.Context, ops []*operation) ([]answe
 	return answers, nil
 }
 
-// groupEqual returns the indexes of the operations by identity, in the order of each group's first.
+// groupEqual groups the indexes of the operations by identity. The groups are ordered by their first operation, and an
+// operation without an identity has its own group.
 func groupEqual(ops []*operation) [][]int {
 	groups := make([][]int, 0, len(ops))
 	places := make(map[any]int)

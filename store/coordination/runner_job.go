@@ -33,17 +33,18 @@ type job struct {
 	ticks    cron.Schedule
 	fn       Job
 
-	last         time.Time // up to here this process has settled all ticks
+	last         time.Time // this process has dealt with all ticks up to this time
 	stalled      bool      // the last tick lies in the future, and that was logged
 	runningCalls sync.WaitGroup
-	idle         chan struct{} // closed when the latest body has ended; nil before the first
+	idle         chan struct{} // closed when the latest call of fn has ended; nil before the first
 }
 
-// maxNap bounds the pauses between two looks, so that a clock that was set is noticed before
-// the next tick of most jobs.
+// maxPause limits the pause between two reads of the schedule, so that a change of the clock is noticed before the next
+// tick of most jobs.
 const maxPause = 30 * time.Second
 
-// loop runs the job until ctx ends, and waits for its bodies.
+// loop runs the job until ctx ends, and then waits for the running calls. It calls fail if the provider or the engine
+// is closed.
 func (j *job) loop(ctx context.Context, fail context.CancelCauseFunc) {
 	defer j.runningCalls.Wait()
 	for ctx.Err() == nil {
@@ -59,8 +60,8 @@ func (j *job) loop(ctx context.Context, fail context.CancelCauseFunc) {
 	}
 }
 
-// step settles what is due, and returns how long to wait for the next tick. After an error
-// it may be called again.
+// step reads the schedule, runs any ticks that are due, and returns how long to wait before the next step. It is safe
+// to call again after an error.
 func (j *job) step(ctx context.Context) (time.Duration, error) {
 	if err := j.watchLock(ctx); err != nil {
 		return 0, err
@@ -78,7 +79,7 @@ func (j *job) step(ctx context.Context) (time.Duration, error) {
 	}
 	j.stalled = false
 	due := j.ticks.Next(j.last)
-	if due.IsZero() { // there is none
+	if due.IsZero() { // the job has no further tick
 		return maxPause, nil
 	}
 	if !due.After(now) {
@@ -87,21 +88,22 @@ func (j *job) step(ctx context.Context) (time.Duration, error) {
 	return due.Sub(now), nil
 }
 
-// stall logs, once, that a tick in the future has been claimed, and returns when to look again.
+// stall logs, once, that a tick in the future has been claimed. It returns how long to wait before reading the schedule
+// again.
 func (j *job) stall(fired, now time.Time) time.Duration {
 	if !j.stalled {
 		j.stalled = true
 		j.r.p.log.Warn("coordination: a job is stalled in this process: its last tick lies in the future, so a clock is or was wrong",
 			"job", j.schedule.name, "ahead", fired.Sub(now))
 	}
-	wait := j.ticks.Next(now).Sub(now) // another process may have rewound it by then
+	wait := j.ticks.Next(now).Sub(now) // another process may have rewound the schedule by then
 	if left, watching := j.schedule.watch.remaining(now); watching {
 		wait = min(wait, left)
 	}
 	return wait
 }
 
-// settle claims and runs what is due up to now.
+// runDueTicks claims and starts the ticks that are due at now, and reports those that were missed.
 func (j *job) runDueTicks(ctx context.Context, now clockReading) error {
 	run := recentTicks(j.ticks, j.last, now.server, max(j.CatchUp, 1))
 	missed := Missed{Job: j.schedule.name, After: j.last, Reason: MissedLate, Count: cron.Count(j.ticks, j.last, run[0])}
@@ -163,7 +165,7 @@ func outliving(ctx context.Context, by time.Duration) (context.Context, context.
 	}
 }
 
-// patience returns for how long a tick is worth waiting for the database.
+// waitLimit returns how long the tick due may wait for the database.
 func (j *job) waitLimit(due time.Time, now clockReading) time.Duration {
 	if j.CatchUp > 0 {
 		return maxLease
@@ -175,6 +177,7 @@ func (j *job) miss(due time.Time, why MissedReason, err error) {
 	j.r.opts.OnMissed(Missed{Job: j.schedule.name, After: j.last, Last: due, Count: 1, Reason: why, Err: err})
 }
 
+// busy reports whether the job's latest run in this process is still going.
 func (j *job) busy() bool {
 	if j.idle == nil {
 		return false
@@ -187,8 +190,9 @@ func (j *job) busy() bool {
 	}
 }
 
-// start runs a tick that this process has claimed, or reports why it cannot. held is the job's lock, or nil.
-// Taking that lock ends with claiming, and the run's context with ctx.
+// start runs a tick that this process has claimed, or reports the tick as missed. held is the job's lock if the caller
+// already has it, and otherwise nil. The context claiming limits the acquisition of the lock, and ctx is the parent of
+// the run's context.
 func (j *job) start(ctx, claiming context.Context, due time.Time, now clockReading, held *Held) {
 	if !j.Overlap && (held == nil || !held.Valid()) {
 		var err error
@@ -229,8 +233,8 @@ func (j *job) callRecovering(ctx context.Context, t Tick) (err error) {
 	return j.fn(ctx, t)
 }
 
-// recent returns the last n ticks in (after, now], the oldest first. There is at
-// least one. However long the time, it looks only at its end.
+// recentTicks returns the last n ticks in (after, now], oldest first. The caller must ensure that there is at least
+// one. It searches growing windows that end at now, so it need not enumerate a long period.
 func recentTicks(ticks cron.Schedule, after, now time.Time, n int) []time.Time {
 	for window := time.Second; ; window *= 4 {
 		from := now.Add(-window)

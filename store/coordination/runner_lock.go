@@ -8,14 +8,15 @@ import (
 
 // A job without Overlap holds a lock while it runs.
 
-// jobLock returns that lock. No caller's name begins like its name, so the job itself may take any lock.
+// jobLock returns the lock that prevents overlapping runs of a job. Its name is not a valid name for callers, so it
+// cannot collide with a lock that the job itself takes.
 func (p *Provider) jobLock(job string) (*Lock, error) {
 	l := &Lock{p: p, name: "!job/" + job}
 	return l, l.opts.complete("LockOptions")
 }
 
-// watchLock lets the job's lock see a dead holder before the next tick needs it. Only watching ends a lease where no
-// clock is shared.
+// watchLock polls the job's lock, so that a dead holder is detected before the next tick needs the lock. This is
+// necessary only without a shared clock, where a lease expires only after a contender has seen it unchanged.
 func (j *job) watchLock(ctx context.Context) error {
 	if j.Overlap || !j.r.p.noSharedClock || j.busy() {
 		return nil
@@ -24,8 +25,8 @@ func (j *job) watchLock(ctx context.Context) error {
 	return err
 }
 
-// lockIfIdle takes the job's lock, and fails with [ErrWouldBlock] if an earlier run has not ended. It waits out an outage
-// for as long as patience.
+// lockIfIdle acquires the job's lock, and fails with [ErrWouldBlock] if an earlier run has not ended. During an outage,
+// it retries for up to waitLimit.
 func (j *job) lockIfIdle(ctx context.Context, waitLimit time.Duration) (*Held, error) {
 	if j.busy() {
 		return nil, ErrWouldBlock
@@ -35,7 +36,7 @@ func (j *job) lockIfIdle(ctx context.Context, waitLimit time.Duration) (*Held, e
 	return j.lock.acquire(ctx, untilAnswered)
 }
 
-// awaitLock takes the job's lock when earlier runs have ended.
+// awaitLock waits until earlier runs have ended, and acquires the job's lock.
 func (j *job) awaitLock(ctx context.Context) (*Held, error) {
 	if j.idle != nil {
 		select {
@@ -47,10 +48,10 @@ func (j *job) awaitLock(ctx context.Context) (*Held, error) {
 	return j.lock.Acquire(ctx)
 }
 
-// keepLock holds the job's lock until the function that it returns is called.
+// keepLock holds the job's lock until the caller calls unlock.
 //
-// An outage can end the lease. No other run can begin before the next tick, so until then the run continues, and the lock
-// is taken again. If that fails, keepLock calls lost.
+// The lease can expire during an outage. No other run can begin before nextTick, so the run continues, and keepLock
+// tries to acquire the lock again until then. If that fails, it calls lost.
 func (j *job) keepLock(ctx context.Context, held *Held, nextTick time.Time, lost func()) (unlock func()) {
 	keeping, stop := context.WithCancel(context.WithoutCancel(ctx))
 	done := make(chan struct{})

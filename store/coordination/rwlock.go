@@ -53,7 +53,7 @@ func (p *Provider) RWLock(name string, opts RWLockOptions) (*RWLock, error) {
 // Name returns the lock's name.
 func (l *RWLock) Name() string { return l.name }
 
-// wake wakes those in this process who may get in.
+// wake wakes the first waiting writer and the first waiting reader in this process.
 func (l *RWLock) wake() {
 	l.p.wakeFirst(l.queue(kindWriteLock))
 	l.p.wakeFirst(l.queue(kindReadLock))
@@ -190,7 +190,8 @@ func (l *RWLock) newRead(token string) *ReadHeld {
 	return h
 }
 
-// acquire contends for h. ask returns the statements of a try, and what reads its verdict.
+// acquire acquires the read or write lock for h. ask returns the statements of one attempt, and a function that reports
+// from their results whether the lock was granted.
 func (l *RWLock) acquire(ctx context.Context, h *hold, wait waitMode, ask func(*contender) ([]engine.Statement, func([]engine.Result) bool)) error {
 	previous, err := l.seat.enter(h.kind)
 	if err != nil {
@@ -200,7 +201,7 @@ func (l *RWLock) acquire(ctx context.Context, h *hold, wait waitMode, ask func(*
 	w.stale, w.dead = noRevision, nil
 	isReader := h.kind == kindReadLock
 	var sent time.Time
-	// A contender leaves a row if it is a waiting writer, or a reader that was overtaken.
+	// A refused attempt leaves a row if the contender is a waiting writer, or a reader that a writer has overtaken.
 	c := &contender{
 		p: l.p, queue: l.queue(h.kind), pause: l.opts.RetryInterval, abandon: func() { h.abandon(unused) },
 		skipsQueue: isReader, refusalLeavesRows: !isReader && wait == untilFree,
@@ -222,7 +223,7 @@ func (l *RWLock) acquire(ctx context.Context, h *hold, wait waitMode, ask func(*
 		}
 		isWriting, blockers := w.update(rows)
 		switch {
-		case c.refusalLeavesRows && time.Since(sent) >= h.lease/renewShare: // its row has to be renewed
+		case c.refusalLeavesRows && time.Since(sent) >= h.lease/renewShare: // the contender's row must be renewed
 			return true, nil
 		case !isReader:
 			return !isWriting && !blockers[kindReader], nil
@@ -267,7 +268,7 @@ func (l *RWLock) State(ctx context.Context) (RWState, error) {
 	for _, h := range rows.holders {
 		switch {
 		case !h.live:
-		case h.kind == kindReader && !rows.writing: // beside a writer it waits
+		case h.kind == kindReader && !rows.writing: // while there is a writer, a reader's row means that it waits
 			s.Readers++
 		case h.kind == kindIntent:
 			s.WaitingWriters++

@@ -79,7 +79,7 @@ func (h *WriteHeld) Downgrade(ctx context.Context) (*ReadHeld, error) {
 		h.endLocked(ErrLost)
 		return nil, h.fail("downgrade", ErrLost)
 	}
-	h.l.seat.leave(&read.hold) // the object goes on as a reader's
+	h.l.seat.leave(&read.hold) // the RWLock value now holds the read lock
 	h.endLocked(ErrNotHeld)
 	if h.l.opts.KeepAlive {
 		h.p.keepAlive(&read.hold, sent)
@@ -87,12 +87,13 @@ func (h *WriteHeld) Downgrade(ctx context.Context) (*ReadHeld, error) {
 	return read, nil
 }
 
-// downgrade sends the request, and returns when the one that was answered was sent.
+// downgrade sends the request, and resends it if the response is lost. It returns when the last attempt was sent, and
+// the number of reader's rows that it wrote, which is 0 if the write lock was lost.
 func (h *WriteHeld) downgrade(ctx context.Context) (sent time.Time, rows int64, err error) {
 	err = resendUntilDefinite(ctx, h.p.limit, func(ctx context.Context) error {
 		sent = time.Now()
 		res, err := h.p.submit(ctx, h.token, h.order(), []engine.Statement{
-			h.p.rwLock(h.name), // when this is sent again, the next one may find nothing to lock
+			h.p.rwLock(h.name), // in a resent request, the next statement may find no row to lock
 			rwStatement(rwReleaseWriteSQL, h.name, h.token, h.p.expiryCutoff()),
 			h.p.rwTaking(rwDowngradedSQL, h.name, h.token, h.lease),
 		})

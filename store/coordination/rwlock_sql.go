@@ -7,16 +7,18 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// Rows of quorate_rwlocks are never deleted, since generations must only grow. A writer
-// whose lease ended stays in its row, with deadline_us 0 once that was noticed: so the
-// next writer learns of it. quorate_rwlock_holders has a row for each reader ('r') and
-// each waiting writer ('i'), and for one lease each token that has left ('x'). Those
-// make the answer to a release true that is sent again, and keep a request that arrives
-// after the release of its token from taking the lock. Expired rows go with a later acquisition.
+// Rows of quorate_rwlocks are never deleted, because generations must only grow. A writer whose lease has expired stays
+// in its row, so that the next writer can report the lock as poisoned. Its deadline_us becomes 0 once the expiry is
+// noticed.
 //
-// The row of a waiting writer keeps the generation at which it began to wait. No writer that came at a later generation
-// enters before it. A reader that a writer has overtaken adds its row while that writer still holds the lock, which keeps
-// the next writer out.
+// quorate_rwlock_holders has a row for each reader ('r') and each waiting writer ('i'). A token that has been released
+// has a row ('x') for the length of one lease. That row lets a resent release report the correct result. It also
+// prevents a request from taking the lock if it arrives after the release of its token. A later acquisition deletes
+// expired rows.
+//
+// The row of a waiting writer stores the generation at which it began to wait. A writer that arrived at a later
+// generation cannot acquire the lock before it. A reader that a writer has overtaken adds its row while that writer
+// still holds the lock, which keeps the next writer out.
 
 const (
 	kindReader = "r"
@@ -24,10 +26,10 @@ const (
 	kindGone   = "x"
 )
 
-// Every acquisition begins with these, which end what has expired or was seen to be
-// dead. After them no statement of the list looks at a clock: a writer is live iff
-// deadline_us > 0, a holder iff it has a row. The first one also locks the row on which
-// everything else depends, where rows are locked one by one.
+// Every acquisition begins with rwExpireSQL and some of the reap statements. They end the leases that have expired or
+// whose holders were seen to be dead. The later statements of the acquisition therefore compare no deadline with the
+// clock: a writer is live if deadline_us > 0, and any other holder is live if it has a row. On an engine with row
+// locks, rwExpireSQL also locks the row in quorate_rwlocks, which serializes the acquisitions of one name.
 const (
 	rwExpireSQL = `INSERT INTO quorate_rwlocks(name,writer,released,version,lease_us,deadline_us,generation,poisoned) VALUES(?1,'','',1,0,0,0,0)
 ON CONFLICT(name) DO UPDATE SET
@@ -40,7 +42,7 @@ deadline_us=CASE WHEN quorate_rwlocks.deadline_us<=?2 OR (quorate_rwlocks.versio
 	rwReapOneSQL     = `DELETE FROM quorate_rwlock_holders WHERE name=?1 AND kind=?2 AND token=?3 AND version=?4`
 )
 
-// rwReadSQL passes waiting writers if ?5 is 1.
+// rwReadSQL acquires a read lock if there is no writer. Waiting writers also block a new reader, unless ?5 is 1.
 const rwReadSQL = `INSERT INTO quorate_rwlock_holders(name,kind,token,version,lease_us,deadline_us,generation)
 SELECT ?1,'r',?2,1,?3,?4,l.generation FROM quorate_rwlocks l WHERE l.name=?1
 AND NOT EXISTS(SELECT 1 FROM quorate_rwlock_holders h WHERE h.name=?1 AND h.kind='x' AND h.token=?2)
@@ -57,8 +59,8 @@ AND NOT EXISTS(SELECT 1 FROM quorate_rwlock_holders h WHERE h.name=?1 AND h.kind
 ON CONFLICT(name,kind,token) DO UPDATE SET version=quorate_rwlock_holders.version+1,
 deadline_us=CASE WHEN quorate_rwlock_holders.deadline_us>?4 THEN quorate_rwlock_holders.deadline_us ELSE ?4 END`
 
-// rwWriteSQL keeps poisoned as it is for a writer that has the lock already: sent again
-// after a lost answer, it must not clear the mark. ?5 is the least generation: see lock_sql.go.
+// rwWriteSQL acquires the write lock. If ?2 already has the lock, an earlier response was lost, so the statement leaves
+// generation and poisoned unchanged. ?5 is the minimum generation: see lock_sql.go.
 const rwWriteSQL = `UPDATE quorate_rwlocks SET
 generation=CASE WHEN writer=?2 AND deadline_us>0 THEN generation WHEN generation<?5 THEN ?5 ELSE generation+1 END,
 poisoned=CASE WHEN writer=?2 AND deadline_us>0 THEN poisoned WHEN writer<>'' THEN 1 ELSE 0 END,
@@ -96,15 +98,15 @@ WHERE name=?1 AND kind='r' AND token=?2 AND deadline_us>?3`
 	rwReleaseWriteSQL = `UPDATE quorate_rwlocks SET writer='',released=?2,version=version+1,deadline_us=0
 WHERE name=?1 AND writer=?2 AND deadline_us>?3`
 
-	// A lapsed write lock looks like one whose lease has ended, so the next writer is
-	// told of it. One that was never used passes on what it would have been told.
+	// rwLapseWriteSQL makes a write lock look expired, so the next writer finds it poisoned. rwUnusedWriteSQL releases
+	// a write lock that was never used, so the next writer finds it poisoned only if this writer did.
 	rwLapseWriteSQL = `UPDATE quorate_rwlocks SET version=version+1,deadline_us=0
 WHERE name=?1 AND writer=?2 AND deadline_us>?3`
 	rwUnusedWriteSQL = `UPDATE quorate_rwlocks SET writer=CASE WHEN poisoned=1 THEN writer ELSE '' END,released=?2,version=version+1,deadline_us=0
 WHERE name=?1 AND writer=?2 AND deadline_us>?3`
 
-	// Behind rwReleaseWriteSQL it makes the writer a reader. Sent again it finds the
-	// reader there, unless others have written since.
+	// rwDowngradedSQL follows rwReleaseWriteSQL, and makes the former writer a reader. If it is resent, it renews the
+	// reader's row, unless another writer has held the lock since.
 	rwDowngradedSQL = `INSERT INTO quorate_rwlock_holders(name,kind,token,version,lease_us,deadline_us,generation)
 SELECT ?1,'r',?2,1,?3,?4,l.generation FROM quorate_rwlocks l WHERE l.name=?1 AND l.released=?2 AND l.writer=''
 AND NOT EXISTS(SELECT 1 FROM quorate_rwlock_holders h WHERE h.name=?1 AND h.kind='x' AND h.token=?2)
@@ -122,7 +124,7 @@ const (
 	rwReaderSQL  = `SELECT kind FROM quorate_rwlock_holders WHERE name=?1 AND kind IN ('r','x') AND token=?2 ORDER BY kind`
 )
 
-// rwStatement binds the name, the token, and further parameters.
+// rwStatement returns a statement whose parameters are name, token and args.
 func rwStatement(sql, name, token string, args ...engine.Value) engine.Statement {
 	return engine.Statement{SQL: sql, Args: append([]engine.Value{engine.Text(name), engine.Text(token)}, args...)}
 }
@@ -133,11 +135,12 @@ func (p *Provider) rwRenew(sql, name, token string, lease time.Duration) engine.
 	return s
 }
 
+// rwTaking returns a statement whose parameters are name, token, the lease and its deadline.
 func (p *Provider) rwTaking(sql, name, token string, lease time.Duration) engine.Statement {
 	return rwStatement(sql, name, token, engine.Int(micros(lease)), p.now(lease))
 }
 
-// rwLock locks the row on which everything else depends, and ends a writer that has
+// rwLock returns the statement that locks the name's row in quorate_rwlocks, and ends the writer's lease if it has
 // expired.
 func (p *Provider) rwLock(name string) engine.Statement { return p.rwExpire(name, noRevision) }
 
@@ -146,8 +149,8 @@ func (p *Provider) rwExpire(name string, seen revision) engine.Statement {
 	return statement(rwExpireSQL, engine.Text(name), p.expiryCutoff(), engine.Int(seen.version), engine.Text(seen.holder))
 }
 
-// rwAbandon gives back whatever a token has got, and whatever it may yet get by a
-// request that is still on its way. A write lock is given back by the statement write.
+// rwAbandon returns the statements that release whatever a token has acquired, and prevent a request that is still in
+// flight from acquiring anything for it. write is the SQL that releases a write lock.
 func (p *Provider) rwAbandon(write, name, token string, lease time.Duration) []engine.Statement {
 	return []engine.Statement{
 		p.rwLock(name),
@@ -165,7 +168,7 @@ type rwHolder struct {
 	live        bool
 }
 
-// rwRows is all that is known of a read-write lock.
+// rwRows holds a read-write lock's row, and the rows of its readers and waiting writers.
 type rwRows struct {
 	writer, released string
 	version          int64
@@ -175,7 +178,7 @@ type rwRows struct {
 	holders          []rwHolder
 }
 
-// rwLook reads the rows of a name; an unknown one has none.
+// readRWRows reads the rows of a read-write lock. The result is empty for an unknown name.
 func (p *Provider) readRWRows(ctx context.Context, name string) (*rwRows, error) {
 	res, err := p.reads.do(ctx, "", "", p.rwRowsStatements(name))
 	if err != nil {
@@ -189,7 +192,7 @@ func (p *Provider) rwRowsStatements(name string) []engine.Statement {
 	return []engine.Statement{{SQL: rwWriterSQL, Args: args}, {SQL: rwHoldersSQL, Args: args}}
 }
 
-// parseRWRows returns what the two statements of rwLookStatements have read.
+// parseRWRows decodes the results of rwRowsStatements.
 func parseRWRows(res []engine.Result) *rwRows {
 	r := &rwRows{}
 	if res[0].Len() > 0 {

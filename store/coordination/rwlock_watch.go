@@ -7,16 +7,17 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// rwWatch is what an object has seen of the others: since when each row is as it is,
-// and whose holders are dead.
+// rwWatch is an [RWLock] value's view of the other holders: how long each row has been unchanged, and which holders are
+// dead.
 type rwWatch struct {
 	writer  watched
 	holders map[[2]string]*watched
-	stale   revision // that of a dead writer, or never
+	stale   revision // the revision of a dead writer's row, or noRevision
 	dead    []rwHolder
 }
 
-// update takes what a look has read. It reports whether a writer lives, and which kinds of holders do.
+// update records the rows that a poll has read. It reports whether there is a live writer, and which kinds of holders
+// are live.
 func (w *rwWatch) update(rows *rwRows) (isWriting bool, living map[string]bool) {
 	w.stale, w.dead = noRevision, nil
 	if rows.writing && (w.writer.unchangedFor(rows.writer, rows.version) >= rows.lease || dead(rows.writer)) {
@@ -41,7 +42,8 @@ func (w *rwWatch) update(rows *rwRows) (isWriting bool, living map[string]bool) 
 	return rows.writing && w.stale == noRevision, living
 }
 
-// reap returns the statements that remove the rows which are over, and which could be in the way.
+// reap returns the statements that delete the rows of expired or dead holders that could block this acquisition. Once a
+// second, they delete all expired rows of the name.
 func (w *rwWatch) reap(l *RWLock, isReader bool) []engine.Statement {
 	p, name := l.p, engine.Text(l.name)
 	var list []engine.Statement
@@ -59,8 +61,8 @@ func (w *rwWatch) reap(l *RWLock, isReader bool) []engine.Statement {
 	return list
 }
 
-// reapedNames has the read-write locks whose rows were all looked at in the present second. A busy lock has thousands of
-// tokens that have left.
+// reapedNames records the read-write locks whose rows have all been scanned in the current second. That scan is
+// expensive, because a busy lock has thousands of rows for released tokens.
 type reapedNames struct {
 	mu    sync.Mutex
 	names map[string]bool

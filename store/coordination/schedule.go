@@ -13,11 +13,11 @@ import (
 )
 
 const (
-	// A moment that was claimed too far ahead was claimed by a wrong clock. It would stop
-	// the schedule until that moment, so the schedule goes on from now.
+	// repairSQL rewinds a schedule to the current time. A time that is too far ahead was claimed by a wrong clock, and
+	// would stall the schedule until then.
 	repairSQL = `UPDATE quorate_schedules SET fired=?2,claimed_by='' WHERE name=?1 AND fired>?3 AND fired BETWEEN ?4 AND ?5`
 
-	// A claim that arrives twice wins both times.
+	// claimSQL is idempotent: if a winning claim arrives twice, it wins both times.
 	claimSQL = `INSERT INTO quorate_schedules (name,fired,claimed_by) SELECT ?1,?2,?3 WHERE ?2<=?4
 ON CONFLICT(name) DO UPDATE SET fired=excluded.fired, claimed_by=excluded.claimed_by
 WHERE quorate_schedules.fired<excluded.fired OR (quorate_schedules.fired=excluded.fired AND quorate_schedules.claimed_by=excluded.claimed_by)`
@@ -65,7 +65,7 @@ func (s *Schedule) Claim(ctx context.Context, due time.Time) (bool, error) {
 	return s.claim(ctx, due, 2*s.p.limit)
 }
 
-// claim is Claim for a caller that waits as long as patience for the outcome.
+// claim implements Claim. It waits up to waitLimit for the outcome.
 func (s *Schedule) claim(ctx context.Context, due time.Time, waitLimit time.Duration) (bool, error) {
 	if due.Unix() < 0 || due.Year() > 9999 {
 		return false, invalid("due", "is not between 1970 and 9999")
@@ -90,13 +90,13 @@ func (s *Schedule) claim(ctx context.Context, due time.Time, waitLimit time.Dura
 			return true, nil
 		case err == nil && !unclear:
 			if s.clocksMayDiffer() {
-				_, _, _ = s.readFired(ctx) // which repairs in the end
+				_, _, _ = s.readFired(ctx) // eventually rewinds a claim by a wrong clock
 			}
 			return false, nil
 		case err == nil:
 			fired, _, err := s.LastFired(ctx)
 			if err == nil && fired.Equal(due.Truncate(time.Microsecond)) {
-				return false, nil // another's: ours would have won again
+				return false, nil // another caller has won, or the resent claim would have won again
 			}
 			return false, s.unknownOutcome(callers, op, errors.Join(err, errOvertaken))
 		case engine.OutcomeOf(err) == engine.NotApplied && !unclear:
@@ -111,8 +111,8 @@ func (s *Schedule) claim(ctx context.Context, due time.Time, waitLimit time.Dura
 
 var errOvertaken = errors.New("a later moment was claimed before the outcome of this claim was known")
 
-// unknown is the failure of a claim that may have won. The last failure is told in words
-// only, since that one may not have been applied.
+// unknownOutcome returns the error for a claim that may have won. It includes only the text of the last attempt's
+// error, because wrapping that error could make the result match [engine.ErrNotApplied].
 func (s *Schedule) unknownOutcome(ctx context.Context, op string, last error) error {
 	if e, ok := last.(*Error); ok {
 		last = e.Err
@@ -127,17 +127,17 @@ func (s *Schedule) unknownOutcome(ctx context.Context, op string, last error) er
 	return &Error{op, s.name, &engine.Error{Op: "exec", Outcome: engine.Unknown, Err: err}}
 }
 
-// repair returns a statement that rewinds the schedule to now if the claimed moment lies more
-// than ahead in the future, and between first and last.
+// repair returns a statement that rewinds the schedule to the current time. It applies only if the claimed time is more
+// than ahead in the future, and is between first and last, which are Unix microseconds.
 func (s *Schedule) repair(ahead time.Duration, first, last int64) engine.Statement {
 	return statement(repairSQL, engine.Text(s.name), s.p.now(0), s.p.now(ahead), engine.Int(first), engine.Int(last))
 }
 
-// alone reports whether other processes may go by another clock: that of an earlier leader of rqlite, or in release 0.12
-// their own.
+// clocksMayDiffer reports whether other processes may use a different clock. They may still follow an earlier leader of
+// rqlite or, in release 0.12, use their own clocks.
 func (s *Schedule) clocksMayDiffer() bool { return s.p.traits.OwnClock }
 
-// damaged reports whether the claimed moment is the work of a clock that was far ahead.
+// needsRewind reports whether the time fired was claimed by a clock that was far ahead.
 func (s *Schedule) needsRewind(fired, now time.Time) bool {
 	if s.clocksMayDiffer() {
 		return s.watch.observe(fired, now)
@@ -145,7 +145,7 @@ func (s *Schedule) needsRewind(fired, now time.Time) bool {
 	return fired.Sub(now) > maxSkew
 }
 
-// repaired logs what repair has found.
+// logRepair logs a warning if the statement from repair has rewound the schedule.
 func (s *Schedule) logRepair(res *engine.Result) {
 	if res.RowsAffected > 0 {
 		s.p.log.Warn("coordination: a clock was wrong: a moment far in the future had been claimed; the schedule goes on from now", "schedule", s.name)
@@ -160,8 +160,8 @@ func (s *Schedule) LastFired(ctx context.Context) (time.Time, bool, error) {
 	return fired, !fired.IsZero(), err
 }
 
-// look returns the latest moment that was claimed, or the zero time, and what time it is
-// by the engine's clock.
+// readFired returns the latest claimed time, or the zero time if there is none, and the current time by the engine's
+// clock. It first rewinds the schedule if needsRewind says so.
 func (s *Schedule) readFired(ctx context.Context) (fired, now time.Time, err error) {
 	for {
 		res, err := s.p.read(ctx, "read schedule", s.name, statement(firedSQL, engine.Text(s.name), s.p.now(0)))
@@ -189,20 +189,20 @@ func (s *Schedule) readFired(ctx context.Context) (fired, now time.Time, err err
 	}
 }
 
-// moment returns a time in microseconds. It reports false for what is none: from there to the
-// present a schedule would count ticks for years.
+// parseUnixMicro decodes a time in Unix microseconds. It returns false unless v is an integer for a time from 1970 to
+// the year 9999. A schedule could spend years counting the ticks between such an invalid time and the present.
 func parseUnixMicro(v engine.Value) (us int64, ok bool) {
 	const last = 253_402_300_799_999_999 // of the year 9999
 	us, ok = v.Int()
 	return us, ok && us >= 0 && us <= last
 }
 
-// begin is look for a schedule that begins now if it is new.
+// readOrCreate is like readFired, but first creates a missing schedule, which starts at the current time.
 func (s *Schedule) readOrCreate(ctx context.Context) (fired, now time.Time, err error) {
 	if fired, now, err = s.readFired(ctx); err != nil || !fired.IsZero() {
 		return fired, now, err
 	}
-	// Sending it twice does no harm: it only ever fills a gap.
+	// The statement is idempotent, because it only inserts a missing row.
 	if _, err = s.p.do(ctx, "begin schedule", s.name, statement(beginSQL, engine.Text(s.name), s.p.now(0))); err != nil {
 		return fired, now, err
 	}

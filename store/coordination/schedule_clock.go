@@ -10,23 +10,23 @@ import (
 // minorSkew is how far a clock may seem to be off because a request was slow.
 const minorSkew = 5 * time.Second
 
-// claimWatch decides whether a claim far in the future was made by a wrong clock, where each
-// process has its own. Ours may be the wrong one, and then rewinding the schedule would run
-// ticks twice. But then others keep claiming, so it waits until two ticks went unclaimed.
+// claimWatch decides whether a claim far in the future was made by a wrong clock, if processes may use different
+// clocks. This process's clock may be the wrong one, and rewinding the schedule would then run ticks twice. In that
+// case other processes continue to claim ticks, so claimWatch allows a rewind only after two ticks have gone unclaimed.
 type claimWatch struct {
 	mu    sync.Mutex
 	ticks cron.Schedule // nil without a Runner
-	due   time.Time     // of our latest claim
-	gap   time.Duration // between our last two claims; stands in for ticks
+	due   time.Time     // the time that this process last tried to claim
+	gap   time.Duration // between the last two values of due; used if ticks is nil
 
-	// Our clock and the monotonic one, when we first saw no claim far ahead.
+	// The engine's clock and the monotonic clock at the first observation without a claim far ahead.
 	baseNow, baseMono time.Time
 
 	suspect time.Time // the claim far ahead, or zero
-	since   time.Time // when we first saw it, by the monotonic clock
+	since   time.Time // when suspect was first seen, by the monotonic clock
 }
 
-// claiming notes a claim of this process.
+// claiming records that this process is about to claim due.
 func (w *claimWatch) claiming(due time.Time) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -36,7 +36,8 @@ func (w *claimWatch) claiming(due time.Time) {
 	w.due = due
 }
 
-// observe takes the latest claim and our clock's time, and reports whether to rewind.
+// observe records the latest claimed time and the current time by this process's engine. It reports whether to rewind
+// the schedule.
 func (w *claimWatch) observe(fired, now time.Time) bool {
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -54,7 +55,8 @@ func (w *claimWatch) observe(fired, now time.Time) bool {
 	return watching && left <= 0
 }
 
-// remaining returns how long the suspect claim must still stand unchanged, if there is one.
+// remaining returns how much longer the suspect claim must stay unchanged before a rewind. watching is false if there
+// is no suspect claim, or if the interval between ticks is still unknown.
 func (w *claimWatch) remaining(now time.Time) (left time.Duration, watching bool) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -71,12 +73,12 @@ func (w *claimWatch) remainingLocked(now time.Time) (left time.Duration, watchin
 	}
 	slack := maxSkew
 	if !w.baseMono.IsZero() && (now.Sub(w.baseNow)-time.Since(w.baseMono)).Abs() <= minorSkew {
-		slack = minorSkew // our clock agreed with the schedule, and has kept time since
+		slack = minorSkew // this clock once agreed with the schedule, and has not jumped since
 	}
 	return second.Add(slack - time.Since(w.since)).Sub(w.suspect), true
 }
 
-// interrupt starts the wait again: while the database is unreachable nobody can claim.
+// interrupt restarts the wait, because no process can claim a tick while the database is unreachable.
 func (w *claimWatch) interrupt() {
 	w.mu.Lock()
 	defer w.mu.Unlock()

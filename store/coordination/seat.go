@@ -10,7 +10,7 @@ import (
 type seat struct {
 	mu      sync.Mutex
 	awaited string // the kind of lock that a call is acquiring, if any
-	last    *hold  // the latest that was granted
+	last    *hold  // the latest hold that was granted, or nil
 }
 
 // enter begins an acquisition, which must end with leave. It returns the value's previous hold, or nil.
@@ -41,8 +41,9 @@ func (s *seat) leave(granted *hold) {
 	}
 }
 
-// pendingRelease returns the statements of a release that is still going on in the background. The value's next
-// acquisition repeats them, so that it is not refused because of its own predecessor. h may be nil.
+// pendingRelease returns the statements of h's release if that is still in progress in the background. The next
+// acquisition through the same Lock or RWLock repeats them, so that it is not blocked by its own predecessor. h may be
+// nil.
 func (h *hold) pendingRelease() []engine.Statement {
 	if h == nil || h.isOver() {
 		return nil

@@ -9,15 +9,15 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// serverClock is an engine whose [engine.Now] stands for the time of rqlite's leader, instead of this process's. A write
-// cannot ask for that time itself, because every node executes it. So a read asks now and then, and the monotonic clock
-// counts in between.
+// serverClock is an engine in which [engine.Now] is the time of rqlite's leader, instead of this process's time. A
+// write cannot read that time itself, because every node executes the write. serverClock therefore reads the time
+// periodically, and advances it with the monotonic clock in between.
 type serverClock struct {
 	engine.Engine
 	last atomic.Pointer[clockReading]
 }
 
-// clockReading is the server's time at one moment of this process.
+// clockReading pairs the server's time with this process's time at the same instant.
 type clockReading struct{ server, local time.Time }
 
 const (
@@ -45,17 +45,18 @@ func withServerClock(ctx context.Context, eng engine.Engine) (engine.Engine, err
 // TimeOfDay returns the server's present time.
 func (r *clockReading) TimeOfDay() time.Time { return r.at(time.Now()) }
 
-// at returns the server's time at a moment of this process.
+// at converts a time of this process to the server's time.
 func (r *clockReading) at(local time.Time) time.Time { return r.server.Add(local.Sub(r.local)) }
 
-// isFresh is also false after the machine was suspended, which the monotonic clock does not count.
+// isFresh reports whether the reading is younger than readingLife. It is also false after the machine was suspended,
+// because the monotonic clock stops then.
 func (r *clockReading) isFresh() bool {
 	now := time.Now()
 	age, ageByTimeOfDay := now.Sub(r.local), now.Round(0).Sub(r.local.Round(0))
 	return age < readingLife && (ageByTimeOfDay-age).Abs() < time.Second
 }
 
-// refresh replaces the last reading.
+// refresh reads the server's clock to correct the reading r, and stores and returns the new reading.
 func (c *serverClock) refresh(ctx context.Context, r *clockReading) (_ *clockReading, err error) {
 	mayBeOff := false
 	for range maxReadings {
@@ -72,8 +73,9 @@ func (c *serverClock) refresh(ctx context.Context, r *clockReading) (_ *clockRea
 	return r, nil
 }
 
-// read asks the server. The response only bounds its time, so the previous reading is corrected no further than that
-// requires. A clock that is right therefore stays as it is, however slow the response.
+// read queries the server's time, and returns a new reading. The response gives only a range for that time, so read
+// corrects the previous reading just enough to bring it into the range. A correct reading therefore stays unchanged,
+// however slow the response is.
 func (c *serverClock) read(ctx context.Context, previous *clockReading) (*clockReading, error) {
 	sent := time.Now()
 	res, err := c.Engine.Query(ctx, engine.Linearizable, []engine.Statement{{Name: "clock", SQL: serverMillis}})

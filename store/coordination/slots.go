@@ -16,9 +16,9 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// Each process ranks the members by their tokens, and so knows its share. It reads the slots only while it has less
-// than that. A process that leaves gives up its membership first, so that the others know their shares before its
-// slots are free.
+// Each process ranks the members by their tokens, and computes its share from its rank. It normally reads the slots
+// only while it has less than its share. A process that leaves releases its membership first, so that the others know
+// their new shares before its slots are free.
 
 // SlotsOptions configures [Slots]. A zero field selects its default.
 type SlotsOptions struct {
@@ -63,13 +63,13 @@ type Slots struct {
 	tasks  sync.WaitGroup // acquisitions, tenures and releases
 
 	mu         sync.Mutex
-	lossLogged time.Time // when it was last said that slots were lost
+	lossLogged time.Time // when logLoss last logged
 	running    bool
-	heldParts  map[part]context.CancelCauseFunc // asks for a slot back; nil once it has
-	releasing  map[*anchor][]*Slot              // wait for their release to be sent
+	heldParts  map[part]context.CancelCauseFunc // each function requests a handover; nil once it has been called
+	releasing  map[*anchor][]*Slot              // the slots whose release has not been sent yet
 }
 
-// forFleet is what only the fleet's worker can use.
+// forFleet holds the features that only the fleet's worker can use.
 type forFleet = hidden.Field[struct {
 	// WantsBundle asks for the bundle: see slots_bundle.go.
 	WantsBundle bool
@@ -132,7 +132,7 @@ func (p *Provider) Slots(name string, n int, o SlotsOptions) (*Slots, error) {
 
 const slotsSQL = `SELECT name,token,version,lease_us,CASE WHEN deadline_us>?1 THEN 1 ELSE 0 END AS live,fence FROM quorate_locks WHERE name>=?2 AND name<?3`
 
-// errGivenBack is the cause of the context of a slot that others should have.
+// errHandover is the cause with which a slot's context ends when the slot should move to another process.
 var errHandover = fmt.Errorf("the slot is given back: %w", context.Canceled)
 
 // Run participates in the distribution of slots until ctx ends. It calls work in a new goroutine
@@ -206,7 +206,7 @@ func (s *Slots) run(ctx context.Context, begin beginFunc) error {
 	return context.Cause(ctx)
 }
 
-// dropAnchor ends the use of the anchor, which has ended or has no slots of this name any more.
+// dropAnchor stops using the anchor. Either the anchor has ended, or s no longer holds any slot under it.
 func (s *Slots) dropAnchor(ctx context.Context) {
 	if s.anchor != nil {
 		s.logReleaseError(s.p.anchors.release(ctx, s.anchor))
@@ -214,7 +214,7 @@ func (s *Slots) dropAnchor(ctx context.Context) {
 	}
 }
 
-// join makes this process a member with an anchor, unless it is.
+// join ensures that this process has a valid anchor and a valid membership.
 func (s *Slots) join(ctx context.Context, member **ReadHeld) (err error) {
 	if s.anchor == nil || !s.anchor.Valid() {
 		s.dropAnchor(ctx)
@@ -232,11 +232,11 @@ func (s *Slots) join(ctx context.Context, member **ReadHeld) (err error) {
 	return err
 }
 
-// auditIntervals is how many intervals pass, on average, until one of the members of a name reads
-// them all without a reason. That finds a process that has joined unannounced.
+// auditIntervals is the average number of intervals after which some member of a name reads all members although it has
+// seen no change. That read finds a process whose arrival was not announced.
 const auditIntervals = 15
 
-// rest waits until the next round is needed.
+// awaitNextRound waits until this process must read the members and rebalance again.
 func (s *Slots) awaitNextRound(ctx context.Context, member *ReadHeld, failing bool) {
 	poll := failing || s.roster.skewed()
 	share := s.roster.share(len(s.parts()))
@@ -269,8 +269,8 @@ func (s *Slots) readMembers(ctx context.Context, member *ReadHeld) error {
 	return nil
 }
 
-// kept counts the slots that this process holds or is taking, and is not giving back. It is
-// called with the lock held.
+// countHeld counts the slots that this process holds or is acquiring, except those that it is handing over. The caller
+// must hold s.mu.
 func (s *Slots) countHeld() (n int) {
 	for _, handOver := range s.heldParts {
 		if handOver != nil {
@@ -280,7 +280,7 @@ func (s *Slots) countHeld() (n int) {
 	return n
 }
 
-// balance gives back what is above this process's share, and takes free slots up to it.
+// balance hands over the slots beyond this process's share, and starts acquiring free slots until it has its share.
 func (s *Slots) balance(ctx context.Context) error {
 	if len(s.roster.others) > 0 {
 		hidden.Of(s).WantsBundle = false
@@ -346,8 +346,8 @@ func (s *Slots) balance(ctx context.Context) error {
 	return nil
 }
 
-// lookAtParts reads the rows of all parts. It frees all whose anchors have ended, also for members that
-// could not do so.
+// readParts reads the rows of all parts. It first frees every part whose anchor has ended, including parts that this
+// process does not need, because another member may be unable to free them.
 func (s *Slots) readParts(ctx context.Context) (map[part]lockRow, *liveness, error) {
 	first, last := s.lockRange()
 	res, processes, err := s.p.readInGroup(ctx, append(s.partsQuery(first, last), s.p.anchors.query()))
@@ -370,7 +370,8 @@ func (s *Slots) readParts(ctx context.Context) (map[part]lockRow, *liveness, err
 	return s.partRows(res), processes, nil
 }
 
-// holdsPartOf keeps work from running twice at once for one number. It is called with the lock held.
+// holdsPartOf reports whether this process holds or is acquiring any part of the slot, or the bundle. The check
+// prevents two concurrent calls of work for one slot number. The caller must hold s.mu.
 func (s *Slots) holdsPartOf(slot int) bool {
 	for p := range s.heldParts {
 		if p.slot == slot || p == bundle {
@@ -380,7 +381,8 @@ func (s *Slots) holdsPartOf(slot int) bool {
 	return false
 }
 
-// trim gives back all but the first of the parts, up to a share, and returns how many it keeps.
+// releaseSurplus starts the handover of the parts that this process holds beyond its share. It keeps at most share of
+// them, in the order of parts, and returns how many it kept. A held part that is not in parts is always handed over.
 func (s *Slots) releaseSurplus(parts []part, share int) int {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -399,8 +401,8 @@ func (s *Slots) releaseSurplus(parts []part, share int) int {
 	return len(keep)
 }
 
-// preferred returns free slots in the order in which this process takes them: a range that goes with
-// its rank, then the rest at random. So processes rarely want the same.
+// preferred returns the free slots in the order in which this process takes them. The range that corresponds to its
+// rank comes first, and each of the two groups is shuffled. Processes therefore rarely compete for the same slot.
 func (s *Slots) preferred(free []part) []part {
 	rank, members := s.roster.rank()
 	var own, rest []part
@@ -416,14 +418,14 @@ func (s *Slots) preferred(free []part) []part {
 
 func (s *Slots) lockName(p part) string { return s.name + "/" + p.String() }
 
-// lockRange returns the bounds of the names of all parts. The colon follows the digits.
+// lockRange returns the bounds of the lock names of all parts. The colon sorts directly after the digits.
 func (s *Slots) lockRange() (first, last string) { return s.name + "/0", s.name + "/:" }
 
 func (s *Slots) partsQuery(from, to string) []engine.Statement {
 	return []engine.Statement{statement(slotsSQL, s.p.expiryCutoff(), engine.Text(from), engine.Text(to))}
 }
 
-// partRows reads the result of partsQuery. A part that was never taken has no row.
+// partRows decodes the result of partsQuery. A part that was never taken has no row.
 func (s *Slots) partRows(res []engine.Result) map[part]lockRow {
 	rows := make(map[part]lockRow, res[0].Len())
 	for i := range res[0].Len() {
@@ -433,17 +435,18 @@ func (s *Slots) partRows(res []engine.Result) map[part]lockRow {
 		r.token, _ = row[1].Text()
 		r.version, _ = row[2].Int()
 		r.fence, _ = row[5].Int()
-		if p, ok := parsePart(strings.TrimPrefix(name, s.name+"/")); ok { // or else it is of a longer name
+		if p, ok := parsePart(strings.TrimPrefix(name, s.name+"/")); ok { // otherwise the row belongs to Slots with a longer name
 			rows[p] = r
 		}
 	}
 	return rows
 }
 
-// isSlot reports whether a lock is one of a slot: no caller's name begins like theirs.
+// isSlot reports whether a lock name belongs to [Slots]: it names a slot, a membership or an anchor. Callers' names
+// cannot begin with ~.
 func isSlot(lock string) bool { return lock[0] == '~' }
 
-// lost says that slots were lost, once for those that were lost together.
+// logLoss logs that slots were lost, at most once per interval, because slots are usually lost together.
 func (s *Slots) logLoss() {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -453,7 +456,7 @@ func (s *Slots) logLoss() {
 	}
 }
 
-// released logs the failure of a release.
+// logReleaseError logs the error of a release, unless it is nil or the lease was no longer held.
 func (s *Slots) logReleaseError(err error) {
 	if err != nil && !errors.Is(err, ErrNotHeld) {
 		s.p.log.Warn("coordination: failed to release a slot; its next owner must wait for the lease to expire", "slots", s.name[1:], "error", err)

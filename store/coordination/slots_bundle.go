@@ -8,12 +8,12 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// Package fleettest restarts its fleet at each jump of the clock, and most of that time would go into taking 64 locks
-// for each definition. So while that fleet is the only member, it takes a single lock, the bundle, for all slots. It
-// gives the bundle back as soon as it sees another member, and shares the slots as usual from then on.
+// Package fleettest restarts its fleet at each jump of the clock, and would spend most of that time acquiring 64 locks
+// for each definition. While that fleet is the only member, it therefore takes a single lock for all slots, called the
+// bundle. It releases the bundle as soon as it sees another member, and shares the slots as usual from then on.
 //
-// Other members take no slot while the bundle is held. They join before they look for the bundle, and its holder looks
-// for members after taking it, so at least one side sees the other. Production never takes a bundle.
+// Other members take no slot while the bundle is held. They join before they read the bundle's row, and its holder
+// reads the members after acquiring it, so at least one side sees the other. Production never takes a bundle.
 
 var bundle = part{slot: lease.BundleNumber}
 

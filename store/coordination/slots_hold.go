@@ -82,7 +82,7 @@ func (s *Slots) beginIfWanted(t tenure) {
 	s.begin(t.ctx, t.slot, t.done)
 }
 
-// forget lets a later round take the slots again.
+// forget removes slots from heldParts, so that a later round can acquire them again.
 func (s *Slots) forget(slots ...*Slot) {
 	s.mu.Lock()
 	defer s.mu.Unlock()

@@ -14,7 +14,7 @@ const (
 	memberRowSQL  = memberRowsSQL + ` AND token=?3`
 )
 
-// memberState is what one process concludes from the row of another.
+// memberState is what a process concludes from another member's row.
 type memberState uint8
 
 const (
@@ -25,7 +25,7 @@ const (
 	memberDead                       // it has ended, although its deadline has not passed
 )
 
-// member is a process that takes part in the slots of one name.
+// member is a process that participates in the [Slots] of one name.
 type member struct {
 	token, provider string
 	state           memberState
@@ -56,19 +56,19 @@ func (m member) updated(row []engine.Value, processes *liveness) member {
 	return m
 }
 
-// alike reports whether probing one of two members is enough.
+// alike reports whether two members have the same provider, lease and state, so that probing one of them is enough.
 func (m member) alike(other member) bool {
 	return m.provider == other.provider && m.lease == other.lease && m.state == other.state
 }
 
 // roster is one member's view of the others.
 type roster struct {
-	self   string            // its own token
-	others map[string]member // by token; none is gone
-	epoch  int64             // at which they were read: see slotWatch
+	self   string            // this member's token
+	others map[string]member // by token; excludes members in the state memberGone
+	epoch  int64             // the epoch at which the members were read: see slotWatch
 }
 
-// update takes the result of memberRowsSQL, and reports whether the view has changed.
+// update replaces the roster with the result of memberRowsSQL, and reports whether any member or state has changed.
 func (r *roster) update(self string, epoch int64, rows *engine.Result, processes *liveness) bool {
 	others := make(map[string]member, rows.Len())
 	for i := range rows.Len() {
@@ -116,13 +116,13 @@ func (r *roster) skewed() bool {
 	return false
 }
 
-// successors is how many healthy members each member probes. One would find every failure; more
-// find it sooner.
+// successors is how many healthy members each member probes. One would be enough to detect every failure, but more
+// detect it sooner.
 const successors = 3
 
-// probed returns the members that this one has to probe: all that are not healthy, its successors
-// in a ring, and its successors on this host, whose death it can see at once. The ring is ordered
-// by provider, so a process has the same successors under all names.
+// probed returns the members that this member must probe. These are all unhealthy members, its successors in a ring of
+// the healthy members, and its successors on this host, whose death it can detect immediately. The ring is ordered by
+// provider, so a process has the same successors under all names.
 func (r *roster) probed() []member {
 	var probed, ring []member
 	for _, m := range r.others {

@@ -16,9 +16,9 @@ import (
 // deadlock, which is possible if the names of two operations in one request interleave. Nothing is applied then, and
 // each slot continues as a single lock, so that only the locked one waits.
 
-// takeSetSQL takes those locks that are vacant or expired. ?1 and ?2 are the results of packTokens, ?3 is the lease, ?4
-// the new deadline, ?5 the instant and ?6 the least fence. Unlike lockAcquireSQL it never changes a live row, even when
-// it is repeated.
+// takeSetSQL acquires the listed locks that are vacant or expired. ?1 and ?2 are the results of packTokens, ?3 is the
+// lease, ?4 the new deadline, ?5 the expiry cutoff and ?6 the minimum fence. Unlike lockAcquireSQL, it never changes a
+// live row, even when it is resent.
 var takeSetSQL = [...]string{
 	engine.SQLite:     insertSetFrom + `json_each(?1) AS w WHERE true` + takeIfExpired,
 	engine.PostgreSQL: insertSetFrom + `json_each_text(CAST(?1 AS json)) AS w` + takeIfExpired,
@@ -33,7 +33,7 @@ lease_us=excluded.lease_us,deadline_us=excluded.deadline_us
 WHERE quorate_locks.deadline_us<=?5 AND quorate_locks.released<>excluded.token`
 
 	vacateRows = `UPDATE quorate_locks SET token='',released=token,version=version+1,deadline_us=0`
-	// A token in an expired row tells the next holder that the slot was abandoned.
+	// abandonRows leaves the token in the expired row, so that the next holder sees that the slot was abandoned.
 	abandonRows = `UPDATE quorate_locks SET released=token,version=version+1,deadline_us=0`
 )
 
@@ -114,7 +114,7 @@ func (s *Slots) beginGranted(ctx context.Context, slots []*Slot, rows map[part]l
 	}
 }
 
-// releaseWait is how long a release waits for other slots that are being given back, so that one statement frees them all.
+// releaseWait is how long a release waits for the releases of other slots, so that one statement frees them all.
 const releaseWait = 10 * time.Millisecond
 
 // release ends a slot's lease for its holder, and frees its row in the background.
@@ -143,7 +143,7 @@ func (s *Slots) release(slot *Slot) {
 	}
 }
 
-// gatherLeaving returns the next set of an anchor's slots to release.
+// collectReleases waits for releaseWait, and then removes and returns the anchor's slots that await their release.
 func (s *Slots) collectReleases(a *anchor) []*Slot {
 	time.Sleep(releaseWait)
 	s.mu.Lock()
@@ -177,8 +177,8 @@ func (s *Slots) finishRelease(err error, slots ...*Slot) {
 	s.forget(slots...)
 }
 
-// vacateSet frees the live rows that have the slots' tokens. Their number does not matter: any other row has expired, has
-// another holder or was freed by an earlier attempt, and none of that leaves anything to do.
+// vacateSet applies update to the live rows that have the slots' tokens. It ignores the number of changed rows. Any
+// other row has expired, has another holder or was freed by an earlier attempt, so it needs no further action.
 func (s *Slots) vacateSet(ctx context.Context, key, update string, slots []*Slot) error {
 	if len(slots) == 0 {
 		return nil

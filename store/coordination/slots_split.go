@@ -11,23 +11,24 @@ import (
 	"github.com/quorate/quorate/internal/sql/lease"
 )
 
-// More members than slots split them by a second hash. Rows do not store that hash, so both owners read the slot and
-// skip each other's rows. Each part is a lock. A process that takes one waits for the holders of all parts that
-// overlap it, so the members need not agree on the number of parts.
+// If there are more members than slots, slots are split by a second hash of the key. Rows do not store that hash, so
+// each owner of a part reads the whole slot and skips the other owners' rows. Each part is a lock. A process that
+// acquires a part waits for the holders of all overlapping parts, so the members need not agree on the number of parts.
 
-// part is a slot, or a part of one: the keys whose hash begins with the depth bits of index.
+// part is a whole slot, or a fraction of one. It covers the slot's keys whose hash begins with index, written in depth
+// bits.
 //
-// With more members than slots there are as many parts as members. As in linear hashing, each further
-// member halves one part and leaves the others alone. Names and the hash are stored formats.
+// With more members than slots, there are as many parts as members. As in linear hashing, each further member halves
+// one part and leaves the others unchanged. The parts' names and the hash are stored formats.
 type part struct{ slot, depth, index int }
 
 const maxDepth = 30
 
-// partsOf divides n slots into count parts, which is at least n.
+// partsOf divides n slots into count parts. count must be at least n.
 func partsOf(n, count int) []part {
 	parts := make([]part, count)
 	for i := range parts {
-		node, depth := count+i, 0 // of a binary heap in which the slots are n to 2n-1
+		node, depth := count+i, 0 // a node of a binary heap in which the slots are the nodes n to 2n-1
 		for node>>depth >= 2*n {
 			depth++
 		}
@@ -36,7 +37,7 @@ func partsOf(n, count int) []part {
 	return parts
 }
 
-// String returns the end of its lock's name.
+// String returns the last segment of the part's lock name.
 func (p part) String() string {
 	if p == bundle {
 		return lease.BundleName
@@ -58,7 +59,7 @@ func parsePart(text string) (part, bool) {
 	return p, p.String() == text
 }
 
-// size returns how many slots the part stands for.
+// size returns how many slots the part covers, which is less than 1 for a fraction.
 func (p part) size() float64 {
 	if p == bundle {
 		return lease.BundleSize
@@ -83,7 +84,7 @@ func (s *Slot) Has(key string) bool {
 	return int(h.Sum64()*0x9e3779b97f4a7c15>>(64-s.part.depth)) == s.part.index // the product mixes the high bits
 }
 
-// count returns how many parts there should be.
+// partCount returns the number of parts into which the slots should be divided.
 func (s *Slots) partCount() int {
 	if s.opts.Split {
 		_, members := s.roster.rank()
@@ -92,8 +93,8 @@ func (s *Slots) partCount() int {
 	return s.n
 }
 
-// lineUp orders the free parts when each member gets one. Those who have none choose by rank, so they
-// rarely want the same.
+// orderByRank orders the free parts for the case that each member gets one part. The members that have no part start at
+// different positions, according to their rank, so they rarely compete for the same part.
 func (s *Slots) orderByRank(parts, free []part, rows map[part]lockRow) []part {
 	served := make(map[string]bool)
 	for _, p := range parts {
@@ -121,12 +122,12 @@ func isAnyFractionTaken(rows map[part]lockRow) bool {
 	return false
 }
 
-// awaitOverlapping waits until nobody holds a part that overlaps one which this process has just
-// locked, and reports whether a holder had died. Of two who lock such parts, at least the second sees
-// the first. If both wait they count the members differently, which ends with the next round.
+// awaitOverlapping waits until no process holds a part that overlaps locked, which this process has just acquired. It
+// reports whether one of those holders may have died. If two processes acquire overlapping parts, at least the second
+// sees the first. If both wait, they disagree on the number of members, which the next round corrects.
 func (s *Slots) awaitOverlapping(ctx context.Context, locked part) (abandoned bool, err error) {
 	whole := s.lockName(part{slot: locked.slot})
-	res, err := s.p.reads.do(ctx, "", "", s.partsQuery(whole, whole+"/")) // the slash follows the dot
+	res, err := s.p.reads.do(ctx, "", "", s.partsQuery(whole, whole+"/")) // the slash sorts directly after the dot
 	if err != nil {
 		return false, err
 	}

@@ -10,28 +10,29 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// Members are read when they change. A member whose renewal is late is probed by all, so its slots are taken as soon
-// as they expire. A death on the same host reaches the predecessors within an interval, and the rest one interval
-// later. More is read in two cases:
+// A process normally reads the members only when they change. All processes probe a member whose renewal is late, so
+// its slots are taken as soon as they expire. A member's predecessors on the same host detect its death within an
+// interval, and the other members learn of it one interval later. Two cases need more reads:
 //
-//   - While a member's deadline is more than a lease ahead, or under WithoutSharedClock, members and slots are read
-//     each interval, to time the rows that do not change.
-//   - A process may have joined unannounced, so some process reads the members of each name about every 15 s.
+//   - While a member's deadline is more than a lease ahead, or with WithoutSharedClock, members and slots are read in
+//     each interval, to measure how long their rows stay unchanged.
+//   - A process may have joined without an announcement, so some process reads the members of each name about once in
+//     auditIntervals intervals, by default every 15 s.
 
-// slotWatch tells the [Slots] of a provider when to read their members again, at a cost that
-// depends neither on the number of names nor on that of members.
+// slotWatch notifies the [Slots] of a provider when they must read their members again. Its cost depends neither on the
+// number of names nor on the number of members.
 //
-// Each interval it reads the epoch, a counter that all names share, and probes a few members. A
-// process raises the epoch after it has left, and whenever its view of the members has changed.
-// So what one process finds out, all do. Only the division of slots depends on this: their locks
-// keep them exclusive.
+// In each interval it reads the epoch, a counter that all names share, and probes a few members. A process increments
+// the epoch after it has left, and whenever its view of the members has changed. A change that one process detects thus
+// reaches all processes. Only the even distribution of slots depends on this. Their locks keep them exclusive in any
+// case.
 type slotWatch struct {
 	p *Provider
 
 	mu          sync.Mutex
 	waiters     map[time.Duration][]*slotWaiter // by interval; each key has a goroutine
-	unannounced bool                            // the epoch has to be raised
-	announcing  bool                            // a goroutine is raising it
+	unannounced bool                            // the epoch must be incremented
+	announcing  bool                            // a goroutine is incrementing the epoch
 }
 
 // slotWaiter is a [Slots.Run] between two rounds.
@@ -39,7 +40,7 @@ type slotWaiter struct {
 	name   string
 	epoch  int64
 	probed []member
-	due    func() bool // whether it needs a round even if the members are the same
+	due    func() bool // reports whether a round is needed even if the members are unchanged
 	wake   chan struct{}
 }
 
@@ -74,7 +75,8 @@ func (w *slotWatch) wait(ctx context.Context, interval time.Duration, waiter *sl
 	}
 }
 
-// run ticks until nobody waits.
+// run checks the waiters of one interval at each tick, and wakes those that need a round. It returns when there are no
+// waiters, or the provider closes.
 func (w *slotWatch) run(ctx context.Context, interval time.Duration) {
 	for {
 		select {
@@ -105,7 +107,7 @@ func (w *slotWatch) run(ctx context.Context, interval time.Duration) {
 	}
 }
 
-// wakeIf returns the waiters that it has not woken.
+// wakeIf wakes the waiters for which wake is true, and returns the others.
 func wakeIf(waiters []*slotWaiter, wake func(*slotWaiter) bool) []*slotWaiter {
 	left := waiters[:0]
 	for _, s := range waiters {
@@ -118,8 +120,8 @@ func wakeIf(waiters []*slotWaiter, wake func(*slotWaiter) bool) []*slotWaiter {
 	return left
 }
 
-// probe reads the epoch, and reports whether the probed members are known to be in the same
-// states. A provider renews leases of one length together, so one of its rows stands for all.
+// probe reads the epoch, and reports whether the states of the probed members are certainly unchanged. A provider
+// renews its leases of one length together, so one of its rows represents them all.
 func (w *slotWatch) probe(ctx context.Context, waiters []*slotWaiter) (epoch int64, same bool) {
 	stmts := []engine.Statement{{SQL: epochSQL}}
 	var probed []member
@@ -134,7 +136,7 @@ func (w *slotWatch) probe(ctx context.Context, waiters []*slotWaiter) (epoch int
 	// A stale probe only causes a needless round, or delays one by an interval.
 	res, processes, err := w.p.readInGroup(enginectx.Poll.Mark(ctx), stmts)
 	if err != nil {
-		return 0, false // the rounds report it
+		return 0, false // the waiters wake, and their rounds report the error
 	}
 	for i, m := range probed {
 		if rows := &res[1+i]; rows.Len() == 0 || m.updated(rows.Fields(0, 4), processes).state != m.state {
@@ -144,7 +146,7 @@ func (w *slotWatch) probe(ctx context.Context, waiters []*slotWaiter) (epoch int
 	return parseEpoch(&res[0]), true
 }
 
-// announce raises the epoch in the background. Calls at about the same time share a write.
+// announce increments the epoch in the background. Calls at about the same time share a write.
 func (w *slotWatch) announce() {
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -152,7 +154,8 @@ func (w *slotWatch) announce() {
 	w.startAnnouncing()
 }
 
-// startAnnouncing is called with the lock held.
+// startAnnouncing starts a goroutine that increments the epoch, if that is needed and none is running. The caller must
+// hold w.mu.
 func (w *slotWatch) startAnnouncing() {
 	if !w.unannounced || w.announcing {
 		return

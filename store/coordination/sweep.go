@@ -10,16 +10,18 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// sweep begins to remove the rows of caches and limiters that nothing reads any more, on
-// one goroutine of the provider, unless it has begun.
+// sweep starts the provider's goroutine that deletes the expired rows of caches and limiters, unless it is already
+// running.
 func (p *Provider) sweep() {
 	p.sweeper.Do(func() { p.keepSweeping(p.sweepInterval, p.sweepOnce) })
 }
 
-// firstSweep comes soon, because a process may live for less than the sweep interval.
+// firstSweep is the delay before the first sweep. It is short, because a process may live for less than the sweep
+// interval.
 const firstSweep = 2 * time.Second
 
-// keepSweeping sweeps soon, and then after each pause, until the provider closes.
+// keepSweeping calls sweep in the background, first after at most about firstSweep and then after each pause, until the
+// provider closes.
 func (p *Provider) keepSweeping(pause time.Duration, sweep func(context.Context) error) {
 	p.spawn(func(ctx context.Context) {
 		for wait := min(p.sweepInterval, firstSweep); ; wait = pause {
@@ -35,17 +37,17 @@ func (p *Provider) keepSweeping(pause time.Duration, sweep func(context.Context)
 	})
 }
 
-// sweepRows bounds what one transaction removes, so that others get their turn.
+// sweepRows limits the rows that one transaction deletes, so that it does not block other writes for long.
 const sweepRows = 500
 
-// A removal tests the time again, so that a row stays that was renewed since it was chosen.
+// Each deletion checks the expiry again, so that it spares a row that was rewritten after it was selected.
 const (
 	endedEntriesSQL = `SELECT space,key,expires FROM quorate_cache WHERE until<=?1 ORDER BY until LIMIT ?2`
 	endedTagsSQL    = `SELECT space,key,tag FROM quorate_cache_tags WHERE until<=?1 ORDER BY until LIMIT ?2`
 	hasEnded        = ` WHERE until+0<=?1 AND space=?2 AND key=?3`
 
-	// A value leaves a tombstone, so that a computation that began before it still loses:
-	// see cache_row.go.
+	// An expired value leaves a tombstone, so that a computation that began before the value was written still cannot
+	// store its result: see cache_row.go.
 	sweepValueSQL     = `UPDATE quorate_cache SET value='', expires=0, until=?4, took=0` + hasEnded + ` AND expires>0`
 	sweepTombstoneSQL = `DELETE FROM quorate_cache` + hasEnded + ` AND expires=0`
 	sweepTagSQL       = `DELETE FROM quorate_cache_tags` + hasEnded + ` AND tag=?4`
@@ -58,11 +60,12 @@ var sweepLimitsSQL = [...]string{
 	engine.PostgreSQL: `DELETE FROM quorate_limits WHERE tat+0<=?1 AND ctid=ANY(ARRAY(SELECT ctid` + endedLimits + `))`,
 }
 
-// sweepOnce removes all that has ended, and takes half of the time for that at most.
+// sweepOnce deletes all expired rows. After each batch it pauses for as long as the batch took, so it uses the database
+// at most half of the time.
 func (p *Provider) sweepOnce(ctx context.Context) error {
 	for {
 		began := time.Now()
-		// It locks rows of many names, so its name puts it last in a request.
+		// The statement locks rows of many names, so the name "~" sorts it last in its request.
 		limits, err := p.doBulk(ctx, "sweep", "~", sweeping(sweepLimitsSQL[p.traits.Dialect], p.now(0), engine.Int(sweepRows)))
 		if err != nil {
 			return err
@@ -82,8 +85,8 @@ func sweeping(sql string, args ...engine.Value) engine.Statement {
 	return engine.Statement{Name: "sweep", SQL: sql, Args: args}
 }
 
-// sweepCaches removes the oldest entries and tags that have ended, and reports whether to go on. If
-// they are gone already, another process is sweeping.
+// sweepCaches deletes one batch of the oldest expired entries and tags, and reports whether to continue. It returns
+// false if the rows were already gone, because another process is then sweeping.
 func (p *Provider) sweepCaches(ctx context.Context) (more bool, err error) {
 	now, limit := p.now(0), engine.Int(sweepRows)
 	ended, err := p.readBulk(ctx, "sweep", "", sweeping(endedEntriesSQL, now, limit), sweeping(endedTagsSQL, now, limit))

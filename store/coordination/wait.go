@@ -13,28 +13,30 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// queue holds those in this process who wait for the same thing, first come, first
-// served: only the first of them asks the database. It is guarded by Provider.mu.
+// queue holds the contenders in this process that wait for the same lock, in order of arrival. Only the first of them
+// sends requests to the database. It is guarded by Provider.mu.
 type queue struct {
 	waiters []*waiter
 	last    lastResult
 }
 
-// obstacle is what was in the way last.
+// lastResult is what a contender's latest requests have found. The first contender of a queue passes it on to the next.
 type lastResult struct {
-	held    bool  // by another, when the database last answered
-	lastErr error // why it has not answered since
+	held    bool  // another holder had the lock at the last response
+	lastErr error // the error of the requests since that response, or nil
 	fence   int64 // the first fencing token that the queue has seen since it was last served, or 0
 }
 
+// waiter is a contender's place in a queue.
 type waiter struct {
-	first chan struct{} // closed when it is the first
-	wake  chan struct{} // gets a value when a holder in this process has released
+	first chan struct{} // closed when the waiter becomes the first of its queue, or is dismissed
+	wake  chan struct{} // receives a value when a holder in this process has released the lock
 
-	isDismissed bool // it has left the queue, to try without being the first
+	isDismissed bool // the waiter was removed from the queue, and may try without being the first
 }
 
-// dismissFollowers lets all but the first of a queue try at once. Those that are refused queue up again.
+// dismissFollowers removes all waiters but the first from a queue, so that they try at once. Any that are refused join
+// the queue again.
 func (p *Provider) dismissFollowers(key string) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -63,7 +65,7 @@ func (p *Provider) leaveQueue(key string, t *waiter) {
 	}
 }
 
-// wakeFirst ends the pause of the first in the queue of key.
+// wakeFirst ends the pause of the first waiter in the queue with this key, if there is one.
 func (p *Provider) wakeFirst(key string) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -72,51 +74,54 @@ func (p *Provider) wakeFirst(key string) {
 	}
 }
 
-// contender is one call that wants something which others may hold.
+// contender is one call that tries to acquire a lock which others may hold.
 type contender struct {
 	p     *Provider
 	queue string
-	pause time.Duration // between two looks
+	pause time.Duration // between two polls
 
-	// try asks for it. It may be called again after any error: what was granted before
-	// is then granted again.
+	// try requests the lock. It is safe to call again after any error, because a lock that an earlier attempt acquired
+	// is granted again.
 	try func(ctx context.Context) (granted bool, err error)
-	// look reports whether it makes sense to try now.
+	// poll reads the lock's state, and reports whether to call try now.
 	poll func(ctx context.Context) (ready bool, err error)
-	// withdraw gives back, in the background, what tries may have got: those that
-	// were not answered, or, if leaves is true, also those that were refused.
-	abandon           func()
+	// abandon releases, in the background, whatever the attempts may have acquired or left in the database. It is
+	// called after a failure if an attempt had an unknown outcome, or if one was refused and refusalLeavesRows is true.
+	abandon func()
+	// refusalLeavesRows is true if even a refused attempt writes something, such as a reservation.
 	refusalLeavesRows bool
-	// together lets the first try go ahead of the queue, and the whole queue follow its first: many may be granted.
+	// skipsQueue is true if many contenders can hold the lock at once. The first attempt then bypasses the queue. Once
+	// the first waiter of the queue has the lock, all the others try too.
 	skipsQueue bool
 
 	lastResult
 	waiter     *waiter
-	refused    bool // a try was answered
-	unanswered bool // a try was sent and not answered
-	follows    bool // the first of its queue has just been granted
+	refused    bool // an attempt was refused
+	unanswered bool // a request had an unknown outcome
+	follows    bool // the contender was dismissed, because the first of its queue has just got the lock
 }
 
-// isOvertaken takes the latest holder's fencing token, and reports whether that holder came while this queue waited.
+// isOvertaken reports whether the holder with this fencing token acquired the lock while the contender's queue was
+// waiting. If the queue has not seen a token yet, it records this one.
 func (c *contender) isOvertaken(fence int64) bool {
 	c.fence = cmp.Or(c.fence, fence)
 	return fence != c.fence
 }
 
-// jitter is the share by which pauses vary at random.
+// jitter is the fraction by which pauses vary at random.
 const jitter = 0.1
 
-// persistence says for how long a contender tries.
+// waitMode says how long a contender keeps trying.
 type waitMode uint8
 
 const (
-	tryOnce       waitMode = iota // until it meets a holder or an outage
-	untilAnswered                 // until it meets a holder, or its context ends
+	tryOnce       waitMode = iota // until it finds the lock held or the database unavailable
+	untilAnswered                 // until it finds the lock held, or its context ends
 	untilFree                     // until its context ends
 )
 
-// contend tries for as long as it is told to. Before it gives up because of a holder, it looks
-// whether that holder is still there. A request whose answer was lost is sent again.
+// contend tries to acquire the lock for as long as how specifies. Before it fails with [ErrWouldBlock], it polls once
+// to check that the holder is still live. It resends a request whose response was lost.
 func (c *contender) contend(ctx context.Context, how waitMode) (err error) {
 	wait := how == untilFree
 	if wait && !c.skipsQueue {
@@ -133,7 +138,7 @@ func (c *contender) contend(ctx context.Context, how waitMode) (err error) {
 			c.abandon()
 		}
 	}()
-	if c.held { // perhaps by the one before it, which will wake it
+	if c.held { // the holder may be the previous waiter, whose release wakes this one
 		if err := c.await(ctx, c.pause); err != nil {
 			return err
 		}
@@ -150,7 +155,7 @@ func (c *contender) contend(ctx context.Context, how waitMode) (err error) {
 		}
 		c.refused = c.refused || err == nil
 		pause := c.pause
-		held := engine.HeldUp(err) // by another transaction, for a moment
+		held := engine.HeldUp(err) // another transaction has briefly locked the row
 		outcome := engine.OutcomeOf(err)
 		resend := outcome != engine.NotApplied || held
 		switch {
@@ -182,8 +187,8 @@ func (c *contender) contend(ctx context.Context, how waitMode) (err error) {
 	}
 }
 
-// queueUp waits until the caller is the first in its queue or is dismissed, and learns what the one
-// before it has met; or ctx ends, and it returns an error.
+// queueUp joins the queue, and waits until the contender is the first or is dismissed. It then takes over the queue's
+// last result. If ctx ends first, it leaves the queue and returns an error.
 func (c *contender) queueUp(ctx context.Context) error {
 	p, t := c.p, &waiter{first: make(chan struct{}), wake: make(chan struct{}, 1)}
 	p.mu.Lock()
@@ -216,8 +221,8 @@ func (c *contender) queueUp(ctx context.Context) error {
 	return nil
 }
 
-// await pauses, and then looks until it makes sense to try again. After trouble the next try
-// takes the place of the look.
+// await pauses, and then polls until another attempt may succeed. After an error, it returns without polling, because
+// the next attempt also shows whether the database is back.
 func (c *contender) await(ctx context.Context, pause time.Duration) error {
 	var wake chan struct{}
 	if c.waiter != nil {
@@ -228,7 +233,7 @@ func (c *contender) await(ctx context.Context, pause time.Duration) error {
 		ready := c.lastErr != nil
 		select {
 		case <-t.C:
-		case <-wake: // it was released just now
+		case <-wake: // the lock was just released
 			ready = true
 		case <-ctx.Done():
 		}
@@ -251,7 +256,8 @@ func (c *contender) await(ctx context.Context, pause time.Duration) error {
 	}
 }
 
-// heard notes what a request has met: a holder, none, or an error.
+// recordResult records the result of a request: its error, or else whether the lock was held. If the contender is the
+// first of a queue, it also stores the result there.
 func (c *contender) recordResult(ctx context.Context, held bool, err error) {
 	c.unanswered = c.unanswered || err != nil && engine.OutcomeOf(err) != engine.NotApplied
 	hasResult := c.held || c.lastErr != nil
@@ -259,7 +265,7 @@ func (c *contender) recordResult(ctx context.Context, held bool, err error) {
 	case err == nil:
 		c.held, c.lastErr = held, nil
 	case ctx.Err() != nil && !errors.Is(err, engine.ErrUnavailable) && hasResult:
-		// The request was cut off, which says nothing new.
+		// The caller's context interrupted the request, so the previous result is more informative.
 	case c.unanswered:
 		c.lastErr = asUnknownOutcome(err)
 	default:
@@ -272,8 +278,8 @@ func (c *contender) recordResult(ctx context.Context, held bool, err error) {
 	}
 }
 
-// gaveUp returns the error of a wait that ended with ctx. Trouble is what kept the
-// latest requests from an answer, or nil if there was a holder.
+// waitError returns the error for a wait that ended because ctx ended. lastErr is the error of the latest requests, or
+// nil if they found the lock held.
 func waitError(ctx context.Context, lastErr error) error {
 	switch {
 	case lastErr != nil:

@@ -41,21 +41,21 @@ func (p *Provider) dismissFollowers(key string) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	q := p.waiting[key]
-	for _, t := range q.waiters[1:] {
-		t.isDismissed = true
-		close(t.first)
+	for _, w := range q.waiters[1:] {
+		w.isDismissed = true
+		close(w.first)
 	}
 	q.waiters = q.waiters[:1]
 }
 
-func (p *Provider) leaveQueue(key string, t *waiter) {
+func (p *Provider) leaveQueue(key string, w *waiter) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	if t.isDismissed {
+	if w.isDismissed {
 		return
 	}
 	q := p.waiting[key]
-	i := slices.Index(q.waiters, t)
+	i := slices.Index(q.waiters, w)
 	q.waiters = slices.Delete(q.waiters, i, i+1)
 	switch {
 	case len(q.waiters) == 0:
@@ -190,7 +190,7 @@ func (c *contender) contend(ctx context.Context, how waitMode) (err error) {
 // queueUp joins the queue, and waits until the contender is the first or is dismissed. It then takes over the queue's
 // last result. If ctx ends first, it leaves the queue and returns an error.
 func (c *contender) queueUp(ctx context.Context) error {
-	p, t := c.p, &waiter{first: make(chan struct{}), wake: make(chan struct{}, 1)}
+	p, w := c.p, &waiter{first: make(chan struct{}), wake: make(chan struct{}, 1)}
 	p.mu.Lock()
 	q := p.waiting[c.queue]
 	if q == nil {
@@ -199,24 +199,24 @@ func (c *contender) queueUp(ctx context.Context) error {
 		}
 		q = new(queue)
 		p.waiting[c.queue] = q
-		close(t.first)
+		close(w.first)
 	}
-	q.waiters = append(q.waiters, t)
+	q.waiters = append(q.waiters, w)
 	p.mu.Unlock()
 	select {
-	case <-t.first:
+	case <-w.first:
 	case <-ctx.Done():
 	}
 	p.mu.Lock()
 	c.held, c.lastErr, c.fence = c.held || q.last.held, q.last.lastErr, q.last.fence
-	c.follows = t.isDismissed
+	c.follows = w.isDismissed
 	p.mu.Unlock()
 	if ctx.Err() != nil {
-		p.leaveQueue(c.queue, t)
+		p.leaveQueue(c.queue, w)
 		return waitError(ctx, c.lastErr)
 	}
 	if !c.follows {
-		c.waiter = t
+		c.waiter = w
 	}
 	return nil
 }
@@ -229,15 +229,15 @@ func (c *contender) await(ctx context.Context, pause time.Duration) error {
 		wake = c.waiter.wake
 	}
 	for {
-		t := time.NewTimer(jittered(pause, jitter))
+		timer := time.NewTimer(jittered(pause, jitter))
 		ready := c.lastErr != nil
 		select {
-		case <-t.C:
+		case <-timer.C:
 		case <-wake: // the lock was just released
 			ready = true
 		case <-ctx.Done():
 		}
-		t.Stop()
+		timer.Stop()
 		if ctx.Err() != nil {
 			return waitError(ctx, c.lastErr)
 		}

@@ -37,7 +37,7 @@ func (s *Store) Count(ctx context.Context, q store.ListQuery) *Future[store.Coun
 }
 
 func (s *Store) count(ctx context.Context, q store.ListQuery) *Future[store.Count] {
-	return submitScan(ctx, s, fmt.Sprintf("count\x00%#v", q), s.ifSmall(smallQuery{ListQuery: q, isCount: true}),
+	return submitScan(ctx, s, fmt.Sprintf("count\x00%#v", q), scan{small: s.ifSmall(smallQuery{ListQuery: q, isCount: true})},
 		func(c store.Count) store.Count { return c },
 		func(ctx context.Context) (store.Count, error) { return s.st.Count(ctx, q) })
 }

@@ -13,7 +13,11 @@ import (
 // Inbox returns a future for the waiting events that match q (see [store.Store.Inbox]). Identical queries
 // share one request, as with [Store.List].
 func (s *Store) Inbox(ctx context.Context, q store.InboxQuery) *Future[[]store.InboxEntry] {
-	return submitScan(ctx, s, fmt.Sprintf("inbox\x00%+v", q), nil, slices.Clone[[]store.InboxEntry],
+	var value scan
+	if len(q.Executions) == 1 || q.Parked { // The store takes the same queries for lookups.
+		value = s.lookup()
+	}
+	return submitScan(ctx, s, fmt.Sprintf("inbox\x00%+v", q), value, slices.Clone[[]store.InboxEntry],
 		func(ctx context.Context) ([]store.InboxEntry, error) { return s.st.Inbox(ctx, q) })
 }
 

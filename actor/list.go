@@ -24,7 +24,7 @@ import (
 // Any other list may read many rows, so it gets a request of its own.
 func (s *Store) List(ctx context.Context, q store.ListQuery) *Future[store.Page] {
 	q.Status, q.Labels = slices.Clone(q.Status), slices.Clone(q.Labels)
-	return submitScan(ctx, s, fmt.Sprintf("list\x00%#v", q), s.ifSmall(smallQuery{ListQuery: q}), clonePage,
+	return submitScan(ctx, s, fmt.Sprintf("list\x00%#v", q), scan{small: s.ifSmall(smallQuery{ListQuery: q})}, clonePage,
 		func(ctx context.Context) (store.Page, error) { return s.st.List(ctx, q) })
 }
 
@@ -43,7 +43,7 @@ type smallQuery struct {
 // A larger batch would make its queries wait for each other in the database. They are better left
 // in the queue, where identical ones can share a read.
 const (
-	maxSmallQueries = 32
+	maxSmallQueries = 64
 	rowsPerBatch    = 256
 )
 
@@ -81,6 +81,9 @@ func (s *Store) ifSmall(q smallQuery) *smallQuery {
 
 // groupOfScan returns the group with which a scan is batched, or false if it needs a request of its own.
 func groupOfScan(op *readOp[*scan]) (int, bool) {
+	if op.value.isLookup {
+		return lookupGroup, true
+	}
 	if op.value.small == nil {
 		return 0, false
 	}

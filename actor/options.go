@@ -44,7 +44,8 @@ func WithMaxPending(operations, bytes int) Option {
 
 // WithInFlight limits the number of concurrent database requests for writes and for reads. A lower limit
 // leads to larger batches. Zero selects a default that suits the engine. With that default, small batches of
-// writes to a low-latency rqlite cluster are sent one at a time.
+// writes to a low-latency rqlite cluster are sent one at a time. With a limit for reads, only loads and small
+// lists are batched.
 //
 // If rqlite or PostgreSQL refuses a batch, its parts are resent concurrently, outside this limit, so commits
 // of different executions may be reordered. With a limit of 1 for writes, they are resent one at a time. On

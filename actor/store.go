@@ -31,7 +31,8 @@ type core struct {
 	updates   *updater
 	watchers  watchers
 
-	batchesLists bool // see database
+	batchesLists   bool // see database
+	batchesLookups bool // see scan_lookups.go
 
 	mailbox          chan *Request
 	mailboxDone      chan struct{}
@@ -89,6 +90,8 @@ func New(st *store.Store, opts ...Option) (*Store, error) {
 func start(st *store.Store, o *options) (*Store, error) {
 	c := &core{st: st, mailbox: make(chan *Request), mailboxDone: make(chan struct{}), closing: make(chan struct{})}
 	c.batchesLists = databaseOf(st).batchesLists
+	// A batch of lookups may take several requests at once, which would exceed a limit that the user has set.
+	c.batchesLookups = c.batchesLists && o.readInFlight == 0
 	var err error
 	if c.commits, err = newCommits(st, o, &c.watchers); err != nil {
 		return nil, err

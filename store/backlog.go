@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/internal/base/clock"
+	"github.com/quorate/quorate/internal/base/enginectx"
 	"github.com/quorate/quorate/internal/sql/inboxrow"
 	"github.com/quorate/quorate/internal/sql/plan"
 	"github.com/quorate/quorate/internal/sql/query"
@@ -207,7 +208,7 @@ func (s *Store) Accepted(ctx context.Context) (int64, error) {
 	if s.traits.Dialect == engine.PostgreSQL {
 		sql = `SELECT pg_sequence_last_value(s::regclass) AS n FROM pg_get_serial_sequence('quorate_inbox','seq') s WHERE has_sequence_privilege(s,'USAGE,SELECT')`
 	}
-	res, err := s.query(ctx, Linearizable, []engine.Statement{{Name: "count events", SQL: sql}})
+	res, err := s.query(enginectx.Lookup.Mark(ctx), Linearizable, []engine.Statement{{Name: "count events", SQL: sql}})
 	if err != nil {
 		return 0, fmt.Errorf("count events: %w", err)
 	}

@@ -7,6 +7,7 @@ import (
 	"fmt"
 
 	"github.com/quorate/quorate/internal/base/clock"
+	"github.com/quorate/quorate/internal/base/enginectx"
 	"github.com/quorate/quorate/internal/sql/plan"
 	"github.com/quorate/quorate/internal/sql/query"
 	"github.com/quorate/quorate/store/engine"
@@ -82,7 +83,7 @@ func (s *Store) Checkpoints(ctx context.Context, e InboxEntry, name string) ([]C
 	var all []Checkpoint
 	for from := name; ; from = all[len(all)-1].Name {
 		args := []engine.Value{engine.Int(e.Seq), engine.Text(e.ExecutionID), engine.Text(e.fingerprint), engine.Text(from)}
-		results, err := s.query(ctx, Linearizable, []engine.Statement{{Name: "checkpoints", SQL: sql, Args: args}})
+		results, err := s.query(enginectx.Lookup.Mark(ctx), Linearizable, []engine.Statement{{Name: "checkpoints", SQL: sql, Args: args}})
 		if err == nil && results[0].Len() == 0 {
 			err = ErrGone
 		}

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/quorate/quorate/internal/base/enginectx"
 	"github.com/quorate/quorate/internal/sql/plan"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -75,7 +76,7 @@ func (s *Store) Children(ctx context.Context, q ChildQuery) ([]ChildRow, error) 
 		` FROM (SELECT place,child_id,sum(bytes) OVER (ORDER BY place)-bytes AS earlier`+
 		` FROM (SELECT place,child_id,bytes FROM quorate_children WHERE %s ORDER BY place LIMIT %d) q) p`+
 		` WHERE p.earlier<%d ORDER BY p.place`, filter, childPageRows, childPageBytes)
-	results, err := s.query(ctx, Linearizable, []engine.Statement{{Name: "children", SQL: sql, Args: args}})
+	results, err := s.query(enginectx.Lookup.Mark(ctx), Linearizable, []engine.Statement{{Name: "children", SQL: sql, Args: args}})
 	if err != nil {
 		return nil, fmt.Errorf("children of execution %q: %w", q.ParentID, err)
 	}

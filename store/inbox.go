@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/internal/base/clock"
+	"github.com/quorate/quorate/internal/base/enginectx"
 	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/internal/sql/inboxrow"
 	"github.com/quorate/quorate/internal/sql/plan"
@@ -61,12 +62,15 @@ func Slot(definitionID, executionID string) int64 { return plan.Slot(definitionI
 // [InboxEntry.Err] set. Inbox can fail with [ErrInvalid], [ErrUnavailable], [ErrClosed] or the
 // context's error.
 func (s *Store) Inbox(ctx context.Context, q InboxQuery) ([]InboxEntry, error) {
-	sql, args := s.inboxSQL(q, entryColumns, "")
+	sql, args := s.inboxSQL(q, inboxrow.SQLEntryColumns, "")
 	if sql == "" {
 		return nil, nil
 	}
 	if q.Seqs != nil {
 		ctx = s.briefIfFew(ctx, len(q.Seqs))
+	}
+	if len(q.Executions) == 1 || q.Parked {
+		ctx = enginectx.Lookup.Mark(ctx)
 	}
 	res, err := s.scan(ctx, inboxEvents, "inbox", q.Limit, sql, args)
 	if err != nil {
@@ -141,12 +145,7 @@ func (s *Store) inboxSQL(q InboxQuery, selected, more string) (string, []engine.
 	return "SELECT " + selected + strings.ReplaceAll(more, "{id}", "quorate_inbox.execution_id") + sql + orderAndLimit, args
 }
 
-const selectEntries = `SELECT ` + entryColumns + ` FROM quorate_inbox`
-
-const entryColumns = `seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,event AS event,` +
-	`CASE WHEN slot<0 THEN arrived END AS arrived,exhausted_after AS exhausted_after,exhausted_by AS exhausted_by,` +
-	`attempts AS attempts,crashes AS crashes,replayed AS replayed,retry_at AS retry_at,error AS error,max_attempts AS max_attempts,earlier_errors AS earlier_errors,` +
-	`was_due AS was_due`
+const selectEntries = `SELECT ` + inboxrow.SQLEntryColumns + ` FROM quorate_inbox`
 
 // entriesIn returns the rows of selectEntries.
 func entriesIn(res *engine.Result, parked bool) ([]InboxEntry, error) {

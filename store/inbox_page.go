@@ -4,6 +4,7 @@ import (
 	"context"
 	"slices"
 
+	"github.com/quorate/quorate/internal/sql/inboxrow"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -16,7 +17,7 @@ const (
 )
 
 // pageColumns are the columns of a page on the engines that do not bound all reads.
-var pageColumns = inboxEvents.replaceIn(entryColumns, inboxEvents.selectUpTo(maxSmallEvent))
+var pageColumns = inboxEvents.replaceIn(inboxrow.SQLEntryColumns, inboxEvents.selectUpTo(maxSmallEvent))
 
 // polled is a page of the inbox.
 type polled struct {
@@ -62,7 +63,7 @@ func (s *Store) queryPage(ctx context.Context, before []engine.Statement, q Inbo
 	if q.Slots != nil && !q.Delayed {
 		isStored = `,(SELECT 1 FROM executions x WHERE x.id={id} LIMIT 1) AS is_stored`
 	}
-	selected := entryColumns
+	selected := inboxrow.SQLEntryColumns
 	if s.large == nil {
 		selected = pageColumns
 	}

@@ -70,7 +70,7 @@ type Page struct {
 // List can fail with [ErrInvalid], [ErrUnavailable], [ErrClosed] or the context's error. A cursor
 // is invalid if it is malformed or belongs to other filters.
 func (s *Store) List(ctx context.Context, q ListQuery) (Page, error) {
-	page, err := s.list(ctx, q)
+	page, err := s.list(s.lookupIfSmall(ctx, q, false), q)
 	return page.Page, err
 }
 

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 
+	"github.com/quorate/quorate/internal/base/enginectx"
 	"github.com/quorate/quorate/internal/sql/query"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -73,6 +74,14 @@ func (s *Store) isSmall(q ListQuery, isCount bool) bool {
 	}
 	l, err := s.newListBuilder(&q, defaultLimit)
 	return err == nil && l.limit <= maxLimit && l.isBoundedByLimit()
+}
+
+// lookupIfSmall returns the context in which a query may share a request, if it is small.
+func (s *Store) lookupIfSmall(ctx context.Context, q ListQuery, isCount bool) context.Context {
+	if s.isSmall(q, isCount) {
+		return enginectx.Lookup.Mark(ctx)
+	}
+	return ctx
 }
 
 // isBoundedByLimit reports whether an index delivers the matching rows in order, without rows that

@@ -32,7 +32,7 @@ func (c Count) String() string {
 // Count counts the executions that q selects. Its cost grows with their number, so it stops at
 // q.Limit if that is set. Filters and errors are the same as for [Store.List].
 func (s *Store) Count(ctx context.Context, q ListQuery) (Count, error) {
-	_, counts, err := s.listAndCount(ctx, q.Consistency, nil, []ListQuery{q})
+	_, counts, err := s.listAndCount(s.lookupIfSmall(ctx, q, true), q.Consistency, nil, []ListQuery{q})
 	if err != nil {
 		return Count{}, err
 	}

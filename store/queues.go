@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/internal/base/clock"
+	"github.com/quorate/quorate/internal/base/enginectx"
 	"github.com/quorate/quorate/internal/sql/outboxrow"
 	"github.com/quorate/quorate/internal/sql/query"
 	"github.com/quorate/quorate/store/engine"
@@ -86,6 +87,8 @@ func (s *Store) PendingOutbox(ctx context.Context, q OutboxQuery) ([]OutboxEntry
 		}
 		sql = `SELECT seq AS seq,target_id AS target,event AS event FROM outbox WHERE target_id=? AND seq>? ORDER BY seq LIMIT ?`
 		args = []engine.Value{engine.Text(q.Target), engine.Int(q.After)}
+	} else {
+		ctx = enginectx.Lookup.Mark(ctx) // No index leads to a target.
 	}
 	rows, err := s.scanRows(ctx, outboxEvents, "pending outbox", q.Limit, sql, args, "seq", "target", "event")
 	if err != nil {
@@ -123,7 +126,7 @@ type SpawnQuery struct {
 // that case too. PendingSpawns returns the same errors as [Store.PendingOutbox].
 func (s *Store) PendingSpawns(ctx context.Context, q SpawnQuery) ([]SpawnEntry, error) {
 	const sql = `SELECT seq AS seq,parent_id AS parent,child_id AS child,root_path AS root_path,context AS context FROM spawns WHERE seq>? ORDER BY seq LIMIT ?`
-	rows, err := s.scanRows(ctx, spawnContexts, "pending spawns", q.Limit, sql, []engine.Value{engine.Int(q.After)}, "seq", "parent", "child", "root_path", "context")
+	rows, err := s.scanRows(enginectx.Lookup.Mark(ctx), spawnContexts, "pending spawns", q.Limit, sql, []engine.Value{engine.Int(q.After)}, "seq", "parent", "child", "root_path", "context")
 	if err != nil {
 		return nil, err
 	}
@@ -176,7 +179,7 @@ func (s *Store) DueTimers(ctx context.Context, q TimerQuery) ([]Timer, error) {
 		sql = `SELECT execution_id AS id,path AS path,fire_at AS fire_at FROM timers WHERE fire_at<=? AND (fire_at,execution_id,path)>(?,?,?) ORDER BY fire_at,execution_id,path LIMIT ?`
 		args = append(args, engine.Float(after.At), engine.Text(q.After.ExecutionID), engine.Text(after.Path))
 	}
-	rows, err := s.scanRows(ctx, nil, "due timers", q.Limit, sql, args, "id", "path", "fire_at")
+	rows, err := s.scanRows(enginectx.Lookup.Mark(ctx), nil, "due timers", q.Limit, sql, args, "id", "path", "fire_at")
 	if err != nil {
 		return nil, err
 	}
@@ -203,7 +206,7 @@ func (s *Store) ReadTrace(ctx context.Context, id string) ([]TraceStep, error) {
 	if err := s.limits.name("id", id); err != nil {
 		return nil, err
 	}
-	results, err := s.queryInParts(ctx, traceEntries(id), cmp.Or(s.traceMax, 1000), []engine.Statement{{Name: "read trace", SQL: `SELECT idx AS idx,entry AS entry FROM trace WHERE execution_id=? ORDER BY idx`, Args: []engine.Value{engine.Text(id)}}})
+	results, err := s.queryInParts(enginectx.Lookup.Mark(ctx), traceEntries(id), cmp.Or(s.traceMax, 1000), []engine.Statement{{Name: "read trace", SQL: `SELECT idx AS idx,entry AS entry FROM trace WHERE execution_id=? ORDER BY idx`, Args: []engine.Value{engine.Text(id)}}})
 	if err != nil {
 		return nil, fmt.Errorf("read trace of execution %q: %w", id, err)
 	}

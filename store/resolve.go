@@ -129,7 +129,7 @@ func (s *Store) Resolve(ctx context.Context, ref CommitRef) (Resolution, error) 
 	w := &Write{encoded: plan.Write{ID: ref.ID, Token: ref.Token, Uncertain: true, Commit: &plan.Commit{
 		Base: ref.Base, BaseToken: ref.BaseToken, BaseKnown: ref.BaseToken != "", Created: ids.TimeOf(ref.Token).UnixMicro(),
 	}}}
-	rows, err := s.readBackCommits(enginectx.Replicated.Mark(ctx), []*Write{w})
+	rows, err := s.readBackCommits(enginectx.Lookup.Mark(enginectx.Replicated.Mark(ctx)), []*Write{w})
 	if err != nil {
 		return ResolutionUnclear, fmt.Errorf("resolve execution %q: %w", ref.ID, err)
 	}

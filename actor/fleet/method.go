@@ -182,7 +182,7 @@ func (a *address) send(ctx context.Context, id string, in any, opts []SendOption
 // use [Method.Info].
 //
 // x.Status is [StatusQueued] until the execution's first commit. A job commits only when it ends, so even a
-// running job has that status. To find a queued execution, Load may scan the definition's due events.
+// running job has that status.
 //
 // Load returns the same errors as [Definition.Load]. The error also matches [store.ErrInvalid] if the
 // method's kind is not [Start].
@@ -196,7 +196,7 @@ func (a *address) load(ctx context.Context, id string, result any) (*store.Execu
 	if a.Kind != Start {
 		return nil, &store.InvalidError{Field: "method", Reason: "is not that of a job or a workflow"}
 	}
-	x, err := a.Fleet.queued.Latest(ctx, a.Definition, id)
+	x, err := a.Fleet.queued.LatestStarted(ctx, a.Definition, id)
 	_, expectsNothing := result.(*struct{})
 	if err == nil && x.Status == store.StatusDone && !expectsNothing {
 		err = unpack(x.Context, result)

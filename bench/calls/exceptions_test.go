@@ -18,7 +18,13 @@ var exempt = map[string][]string{
 		"store.Store.DeleteTimer", "store.Store.Replay", "store.Store.Save", "store.Store.Update",
 		"workspace.Store.Append", "workspace.Store.SaveCursor", "workspace.Store.Transact",
 	},
-	"an operator's bulk action, which takes any number of events in one call": {"fleet.Fleet.Discard", "fleet.Fleet.Replay"},
+	"an operator's bulk action, which takes any number of events in one call":            {"fleet.Fleet.Discard", "fleet.Fleet.Replay"},
+	"an operator's setting, which is a synchronous write with an entry in the audit log": {"fleet.Fleet.ResetLimit", "fleet.Fleet.SetLimit"},
+	// The statements of a request run one after the other, so many such reads in one would outlast the time limit.
+	"searches a backlog, because a plain event has no index by id": {
+		"fleet.Fleet.MendJob", "fleet.Fleet.Terminate/queued", "store.Store.Waiting",
+	},
+	"an operator's report, which counts thousands of rows": {"fleet.Fleet.Inspect", "store.Store.Backlogs", "store.Store.Errors", "store.Store.FailedEvents"},
 }
 
 // unmeasured lists, by reason, the calls that take a context and have no row.
@@ -38,7 +44,7 @@ var unmeasured = map[string][]string{
 		"fleet.Fleet.Pause", "fleet.Fleet.RetryJobs", "fleet.Fleet.Unpause",
 		"store.Store.ForgetEvents", "store.Store.Purge", "workspace.Store.Erase",
 	},
-	"surveys the whole database, so there are no ids to call it with": {"coordination.LookAtSlots", "workspace.Store.Workspaces"},
+	"surveys the whole database, so there are no ids to call it with": {"coordination.LookAtSlots", "fleet.Fleet.Status", "workspace.Store.Workspaces"},
 	"sends a batch that its caller has collected": {
 		"store.Store.Apply", "store.Store.Fetch", "store.Store.FetchEach", "workspace.Store.Apply",
 	},
@@ -66,7 +72,7 @@ var unmeasured = map[string][]string{
 
 func isExempt(call string) bool {
 	for _, calls := range exempt {
-		if slices.Contains(calls, withoutCase(call)) {
+		if slices.Contains(calls, call) {
 			return true
 		}
 	}
@@ -80,13 +86,13 @@ func withoutCase(call string) string {
 
 func TestEveryCallIsAccountedFor(t *testing.T) {
 	testkit.Slow(t)
-	listed := make(map[string]bool)
-	for row := range readTable(t) {
+	listed, recorded := make(map[string]bool), readTable(t)
+	for row := range recorded {
 		listed[withoutCase(row.call)] = true
 	}
 	for _, calls := range exempt {
 		for _, call := range calls {
-			if !listed[call] {
+			if _, found := recorded[row{call, smallValue}]; !found {
 				t.Errorf("%s is exempt, but has no row", call)
 			}
 		}

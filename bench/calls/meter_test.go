@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"context"
 	"fmt"
+	"math"
 	"net"
 	"strings"
 	"sync"
@@ -19,8 +20,10 @@ import (
 const (
 	roundTrip = 20 * time.Millisecond
 	callers   = 1000
-	// subjects is the number of ids that a row uses: one to warm up, one for the single call, and one for each caller.
-	subjects = callers + 2
+	// A single call is made several times, and the cheapest counts. The others may have met a cold cache or a poll.
+	singleCalls = 3
+	// subjects is the number of ids that a row uses.
+	subjects = singleCalls + callers
 
 	smallValue, largeValue = 100, 100_000
 )
@@ -75,9 +78,12 @@ func (m *meter) row(name string, call func(i int) error) {
 
 // sizedRow measures a call that writes or reads m.value.
 func (m *meter) sizedRow(name string, call func(i int) error) {
-	m.measure(name, 0, 1, call)
-	alone := m.measure(name, 1, 2, call)
-	together := m.measure(name, 2, subjects, call)
+	alone := cost{math.MaxInt, math.MaxInt}
+	for i := range singleCalls {
+		c := m.measure(name, i, i+1, call)
+		alone = cost{min(alone.requests, c.requests), min(alone.trips, c.trips)}
+	}
+	together := m.measure(name, singleCalls, subjects, call)
 	m.table.add(name, len(m.value), figures{alone, together})
 }
 

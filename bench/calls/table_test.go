@@ -63,8 +63,21 @@ func TestCalls(t *testing.T) {
 		check(os.WriteFile(tableFile, []byte(recorded.String()), 0o666))
 	}
 	for row, got := range measured {
-		if want, found := recorded[row]; !found || !got.alone.isNear(want.alone) || !got.together.isNear(want.together) {
+		if want, found := recorded[row]; !found || got.alone != want.alone || !got.together.isNear(want.together) {
 			t.Errorf("%s with %d bytes costs %v, but the table has %v; if that is intended, run make bench-calls ARGS=-update", row.call, row.valueBytes, got, want)
+		}
+	}
+}
+
+// maxRequests is the bound for 1,000 concurrent calls. A request carries at most 1 MiB of writes, so large values need
+// another 100 for their bytes alone.
+var maxRequests = map[int]int{smallValue: 100, largeValue: 200}
+
+func TestConcurrentCallsShareRequests(t *testing.T) {
+	for row, recorded := range readTable(t) {
+		isShared := recorded.together.requests <= maxRequests[row.valueBytes]
+		if isShared == isExempt(row.call) {
+			t.Errorf("%s with %d bytes takes %d requests, and isExempt is %v", row.call, row.valueBytes, recorded.together.requests, isShared)
 		}
 	}
 }
@@ -73,8 +86,8 @@ type cost struct{ requests, trips int }
 
 // isNear allows for the jitter of polls and pauses, and for the order in which responses arrive.
 func (c cost) isNear(want cost) bool {
-	near := func(got, want int) bool { return max(got-want, want-got) <= (want+1)/4 }
-	return near(c.requests, want.requests) && near(c.trips, want.trips)
+	near := func(got, want, slack int) bool { return max(got-want, want-got) <= slack+want/4 }
+	return near(c.requests, want.requests, 8) && near(c.trips, want.trips, 3)
 }
 
 type figures struct{ alone, together cost }

@@ -236,7 +236,7 @@ func (s *Store) Resolve(ctx context.Context, ref CommitRef) (store.Resolution, e
 	if ref.Base < 0 || ref.Token == "" {
 		return store.ResolutionUnclear, invalid("CommitRef", "is malformed; pass the unchanged reference of a commit")
 	}
-	results, err := s.query(enginectx.Replicated.Mark(ctx), engine.Linearizable, ref.ask())
+	results, err := s.lookUp(enginectx.Replicated.Mark(ctx), ref.ask())
 	if err != nil {
 		return store.ResolutionUnclear, fmt.Errorf("resolve a commit to workspace %v: %w", ref.Ref, err)
 	}

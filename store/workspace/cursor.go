@@ -27,7 +27,7 @@ func (s *Store) Cursor(ctx context.Context, ref Ref, name string) (int64, error)
 	if err := cmp.Or(ref.checkStored(), checkStoredName("cursor name", name)); err != nil {
 		return 0, err
 	}
-	results, err := s.query(ctx, engine.Linearizable, engine.Statement{SQL: sqlCursor, Args: args(ref, engine.Text(name))})
+	results, err := s.lookUp(ctx, engine.Statement{SQL: sqlCursor, Args: args(ref, engine.Text(name))})
 	if err != nil {
 		return 0, fmt.Errorf("read cursor of workspace %v: %w", ref, err)
 	}

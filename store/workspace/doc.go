@@ -24,8 +24,8 @@
 //     numbers.
 //   - A failed write was not applied, unless its error matches [ErrOutcomeUnknown].
 //   - Busy publishers do not starve a consumer's transactions: see [Store.Transact].
-//   - Reads such as [Store.Read] take one request at the level [engine.Linearizable]. For rqlite's
-//     exact guarantee, see docs/rqlite.md.
+//   - Reads such as [Store.Read] take one request at the level [engine.Linearizable], which
+//     concurrent reads may share. For rqlite's exact guarantee, see docs/rqlite.md.
 //
 // # Timestamps
 //

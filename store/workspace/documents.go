@@ -256,7 +256,7 @@ func (s *Store) Documents(ctx context.Context, ref Ref, kind string) ([]Document
 }
 
 func (s *Store) documents(ctx context.Context, ref Ref, stmts ...engine.Statement) ([]Document, error) {
-	results, err := s.query(ctx, engine.Linearizable, stmts...)
+	results, err := s.lookUp(ctx, stmts...)
 	if err != nil {
 		return nil, fmt.Errorf("read documents of workspace %v: %w", ref, err)
 	}

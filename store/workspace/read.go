@@ -148,7 +148,7 @@ func (s *Store) Read(ctx context.Context, ref Ref, q Query) ([]Envelope, error) 
 	if err := q.check(); err != nil || q.nothing() {
 		return nil, err
 	}
-	found, err := s.events(ctx, engine.Linearizable, ref, q.statement(s.dialect(), ref))
+	found, err := s.events(ctx, ref, q.statement(s.dialect(), ref))
 	return envelopes(found), err
 }
 
@@ -158,7 +158,7 @@ func (s *Store) ByID(ctx context.Context, ref Ref, eventIDs ...string) ([]Envelo
 	if err := checkNames("id", eventIDs); err != nil || len(eventIDs) == 0 {
 		return nil, err
 	}
-	found, err := s.events(ctx, engine.Linearizable, ref, s.byID(ref, texts(eventIDs))...)
+	found, err := s.events(ctx, ref, s.byID(ref, texts(eventIDs))...)
 	return envelopes(found), err
 }
 
@@ -168,15 +168,15 @@ func (s *Store) At(ctx context.Context, ref Ref, seqs ...int64) ([]Envelope, err
 	if len(seqs) == 0 {
 		return nil, nil
 	}
-	found, err := s.events(ctx, engine.Linearizable, ref, s.bySeq(ref, seqs)...)
+	found, err := s.events(ctx, ref, s.bySeq(ref, seqs)...)
 	return envelopes(found), err
 }
 
-func (s *Store) events(ctx context.Context, level engine.Consistency, ref Ref, stmts ...engine.Statement) ([]stored, error) {
+func (s *Store) events(ctx context.Context, ref Ref, stmts ...engine.Statement) ([]stored, error) {
 	if err := ref.checkStored(); err != nil {
 		return nil, err
 	}
-	results, err := s.query(ctx, level, stmts...)
+	results, err := s.lookUp(ctx, stmts...)
 	if err == nil {
 		var found []stored
 		if found, err = eventsOf(results); err == nil {
@@ -191,7 +191,7 @@ func (s *Store) HeadSeq(ctx context.Context, ref Ref) (int64, error) {
 	if err := ref.checkStored(); err != nil {
 		return 0, err
 	}
-	results, err := s.query(ctx, engine.Linearizable, engine.Statement{SQL: sqlRow, Args: args(ref)})
+	results, err := s.lookUp(ctx, engine.Statement{SQL: sqlRow, Args: args(ref)})
 	if err != nil {
 		return 0, fmt.Errorf("read head of workspace %v: %w", ref, err)
 	}

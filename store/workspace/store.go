@@ -19,6 +19,7 @@ import (
 	"github.com/quorate/quorate/internal/sql/migration"
 	"github.com/quorate/quorate/internal/sql/statistics"
 	"github.com/quorate/quorate/store/engine"
+	"github.com/quorate/quorate/store/internal/lookups"
 )
 
 // Store holds the event logs and documents of all workspaces in a database. Create one with [New].
@@ -30,6 +31,7 @@ type Store struct {
 	options
 	strictLimit
 
+	lookups    *lookups.Sharer
 	warned     atomic.Int64 // when checkTime logged last, by the process's clock
 	queues     turns.Queues[Ref]
 	holds      sightings
@@ -77,6 +79,9 @@ func New(ctx context.Context, eng engine.Engine, opts ...Option) (*Store, error)
 	if err := s.options.complete(); err != nil {
 		return nil, err
 	}
+	s.lookups = lookups.New(eng, func(ctx context.Context, level engine.Consistency, stmts []engine.Statement) ([]engine.Result, error) {
+		return s.query(ctx, level, stmts...)
+	})
 	s.tr, _ = eng.(engine.Transactor)
 	if s.options.notify {
 		s.notify, _ = eng.(engine.Notifier)
@@ -158,6 +163,11 @@ func (s *Store) checkTime(ref Ref, us int64) {
 // query runs the store's own statements on one snapshot.
 func (s *Store) query(ctx context.Context, level engine.Consistency, stmts ...engine.Statement) ([]engine.Result, error) {
 	return s.queryAny(enginectx.ByIndex.Mark(ctx), level, stmts...)
+}
+
+// lookUp is a linearizable query for rows of one workspace, which may share its request with concurrent ones.
+func (s *Store) lookUp(ctx context.Context, stmts ...engine.Statement) ([]engine.Result, error) {
+	return s.lookups.Query(ctx, engine.Linearizable, stmts)
 }
 
 // queryAny runs statements that may be the application's, and checks that there is a result for each.

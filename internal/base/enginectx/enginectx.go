@@ -59,6 +59,11 @@ const (
 	// Brief marks a query that finds a few rows by their keys. The rqlite engine may run it in the Raft log, which
 	// saves a round trip to the leader, but makes writes wait for it.
 	Brief
+
+	// Lookup marks a query of the store that finds its rows by a key. It may share a request with concurrent ones.
+	Lookup
+
+	flagCount
 )
 
 // ErrRationed is the cause of the refusal of a [Dispensable] query.
@@ -69,6 +74,32 @@ func (f Flag) Mark(ctx context.Context) context.Context { return context.WithVal
 
 // In reports whether ctx has the flag.
 func (f Flag) In(ctx context.Context) bool { return ctx.Value(f) != nil }
+
+// Flags is a set of flags.
+type Flags uint32
+
+// FlagsOf returns the flags that ctx has.
+func FlagsOf(ctx context.Context) (set Flags) {
+	for f := range flagCount {
+		if f.In(ctx) {
+			set |= 1 << f
+		}
+	}
+	return set
+}
+
+// Without returns the other flags of the set.
+func (set Flags) Without(f Flag) Flags { return set &^ (1 << f) }
+
+// Mark returns a context that has all flags of the set.
+func (set Flags) Mark(ctx context.Context) context.Context {
+	for f := range flagCount {
+		if set&(1<<f) != 0 {
+			ctx = f.Mark(ctx)
+		}
+	}
+	return ctx
+}
 
 type topicsKey struct{}
 

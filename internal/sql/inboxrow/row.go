@@ -151,6 +151,12 @@ const (
 	SQLLasting = `(name IS NOT NULL OR due>0 OR parked=1)`
 )
 
+// SQLEntryColumns are the columns from which a store.InboxEntry is made.
+const SQLEntryColumns = `seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,event AS event,` +
+	`CASE WHEN slot<0 THEN arrived END AS arrived,exhausted_after AS exhausted_after,exhausted_by AS exhausted_by,` +
+	`attempts AS attempts,crashes AS crashes,replayed AS replayed,retry_at AS retry_at,error AS error,max_attempts AS max_attempts,earlier_errors AS earlier_errors,` +
+	`was_due AS was_due`
+
 // SQLAside selects the events that are delayed, urgent or parked, without timers.
 const SQLAside = `name IS NULL AND due+parked>0`
 

@@ -48,7 +48,7 @@ const (
 func (t History) From(ctx context.Context, id string, place int64, limit int) (_ []EarlierJob, more bool, _ error) {
 	d, size := t.Store.Traits().Dialect, int64(min(limit, historyPage))
 	sql := fmt.Sprintf(readHistory, query.InByteOrder(d, "definition_id"), query.InByteOrder(d, "CAST(data AS TEXT)"))
-	rows, err := query.Rows(ctx, t.Store, "read history", sql, engine.Text(id), engine.Int(place), engine.Int(size), engine.Int(LastJob))
+	rows, err := query.Rows(ctx, byKey(t.Store), "read history", sql, engine.Text(id), engine.Int(place), engine.Int(size), engine.Int(LastJob))
 	if len(rows) > 0 {
 		found := rows[0].Int(4)
 		more = found == size || found > int64(len(rows))

@@ -46,7 +46,7 @@ func (t Inbox) CancelsAt(ctx context.Context, ids []string) (requests []store.In
 		` AND ` + facts.SQLIsOfKind(d, "q", inboxrow.CancelKind)
 	for some := range slices.Chunk(ids, MostJobRows) {
 		sql := withValues(`substr(?,2)`, len(some)) +
-			` SELECT ` + hidden.Of(t.Store).EntryColumns() +
+			` SELECT ` + inboxrow.SQLEntryColumns +
 			` FROM v` + lookUp(d, "quorate_inbox", "q", isRequest)
 		results, err := query.All(ctx, t.Store, engine.Statement{Name: "cancels at ids", SQL: sql, Args: query.Args(query.Bound, some...), Rows: len(some)})
 		if err != nil {

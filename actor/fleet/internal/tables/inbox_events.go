@@ -11,6 +11,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/internal/sql/facts"
+	"github.com/quorate/quorate/internal/sql/inboxrow"
 	"github.com/quorate/quorate/internal/sql/jobrows"
 	"github.com/quorate/quorate/internal/sql/plan"
 	"github.com/quorate/quorate/internal/sql/query"
@@ -32,7 +33,7 @@ func (q Events) Find(ctx context.Context, match func(*store.InboxEntry) bool) (*
 	if q.Definition != "" {
 		order = byDefinition
 	}
-	if e, err := q.find(ctx, plain, order, 1, match); e != nil || err != nil {
+	if e, err := q.find(ctx, q.Store, plain, order, 1, match); e != nil || err != nil {
 		return e, err
 	}
 	// In this order, an event that is parked or replayed meanwhile is not missed.
@@ -45,7 +46,7 @@ func (q Events) FindLasting(ctx context.Context, match func(*store.InboxEntry) b
 	if q.Definition != "" {
 		condition += " AND definition_id=?4"
 	}
-	return q.find(ctx, condition, "seq+0", eventsPage, match)
+	return q.find(ctx, byKey(q.Store), condition, "seq+0", eventsPage, match)
 }
 
 // Lasting returns the numbers of all that FindLasting could find.
@@ -63,7 +64,7 @@ func (q Events) Lasting(ctx context.Context, match func(*store.InboxEntry) bool)
 // nil. It needs the definition.
 func (q Events) LastFailed(ctx context.Context) (*store.InboxEntry, error) {
 	const where = `execution_id=?1 AND ` + lasting + ` AND definition_id||''=?2 AND attempts+parked>0 ORDER BY parked+0,seq+0 DESC LIMIT 1`
-	rows, err := q.entries(ctx, where, engine.Text(q.ID), engine.Text(q.Definition))
+	rows, err := q.entries(ctx, byKey(q.Store), where, engine.Text(q.ID), engine.Text(q.Definition))
 	if len(rows) == 0 {
 		return nil, err
 	}
@@ -74,18 +75,30 @@ func (q Events) LastFailed(ctx context.Context) (*store.InboxEntry, error) {
 // Without the store's indexes for jobs it may go through the whole backlog of the definition.
 func (q Events) FindPlainStart(ctx context.Context, match func(*store.InboxEntry) bool) (*store.InboxEntry, error) {
 	if !hidden.Of(q.Store).Searches().Jobs {
-		return q.find(ctx, plain, byDefinition, 1, match)
+		return q.find(ctx, q.Store, plain, byDefinition, 1, match)
 	}
 	// The expressions keep the other indexes from being chosen.
 	condition := jobrows.Starts(q.Store.Traits().Dialect) + ` AND due+parked=0 AND definition_id||''=?4`
-	return q.find(ctx, condition, "seq+0", 1, match)
+	return q.find(ctx, byKey(q.Store), condition, "seq+0", 1, match)
+}
+
+// FindStart is Find for callers that need no plain event other than a start, so that [Events.FindPlainStart] will do.
+func (q Events) FindStart(ctx context.Context, match func(*store.InboxEntry) bool) (*store.InboxEntry, error) {
+	if e, err := q.FindPlainStart(ctx, match); e != nil || err != nil {
+		return e, err
+	}
+	return q.FindLasting(ctx, match)
 }
 
 // Starts returns the start events of all definitions, parked or not, the oldest first and without their data. Without the store's
 // indexes for jobs it may go through the whole inbox.
 func (q Events) Starts(ctx context.Context) (starts []store.InboxEntry, err error) {
 	q.Definition = ""
-	_, err = q.find(ctx, jobrows.Starts(q.Store.Traits().Dialect), "seq+0", eventsPage, func(e *store.InboxEntry) bool {
+	var from query.Store = q.Store
+	if hidden.Of(q.Store).Searches().Jobs {
+		from = byKey(q.Store)
+	}
+	_, err = q.find(ctx, from, jobrows.Starts(q.Store.Traits().Dialect), "seq+0", eventsPage, func(e *store.InboxEntry) bool {
 		if e.Event.Kind == record.StartKind {
 			e.Event.Data = store.Object{} // There may be many.
 			starts = append(starts, *e)
@@ -101,7 +114,7 @@ func (q Events) FindLastingByTurn(ctx context.Context, match func(*store.InboxEn
 	const where = `execution_id=?1 AND ` + lasting + ` AND coalesce(name,'')='' AND definition_id||''=?2` +
 		` ORDER BY parked,CASE WHEN parked=0 AND (attempts+retry_at>0 OR error<>'') THEN 0 ELSE 1 END,CASE WHEN parked=0 THEN due ELSE 0 END,seq+0 LIMIT ?3 OFFSET ?4`
 	for limit, read := eventsPage, 0; ; {
-		rows, err := q.entries(ctx, where, engine.Text(q.ID), engine.Text(q.Definition), engine.Int(int64(limit)), engine.Int(int64(read)))
+		rows, err := q.entries(ctx, byKey(q.Store), where, engine.Text(q.ID), engine.Text(q.Definition), engine.Int(int64(limit)), engine.Int(int64(read)))
 		if errors.Is(err, store.ErrTooLarge) && limit > 1 {
 			limit = 1
 			continue
@@ -129,7 +142,7 @@ const (
 	isBehind = "seq-0>?2"
 )
 
-func (q Events) find(ctx context.Context, condition, order string, limit int, match func(*store.InboxEntry) bool) (*store.InboxEntry, error) {
+func (q Events) find(ctx context.Context, from query.Store, condition, order string, limit int, match func(*store.InboxEntry) bool) (*store.InboxEntry, error) {
 	behind := isBehind
 	if order == byDefinition {
 		behind = plan.BehindInDefinition(q.Store.Traits().Dialect, "?4", "?2")
@@ -140,7 +153,7 @@ func (q Events) find(ctx context.Context, condition, order string, limit int, ma
 		if q.Definition != "" {
 			args = append(args, engine.Text(q.Definition))
 		}
-		rows, err := q.entries(ctx, where, args...)
+		rows, err := q.entries(ctx, from, where, args...)
 		if errors.Is(err, store.ErrTooLarge) && limit > 1 {
 			limit = 1
 			continue
@@ -162,9 +175,9 @@ func (q Events) find(ctx context.Context, condition, order string, limit int, ma
 }
 
 // entries returns the events, parked or not, that a condition selects. It may end in an order and a limit.
-func (q Events) entries(ctx context.Context, where string, args ...engine.Value) ([]store.InboxEntry, error) {
-	sql := `SELECT parked AS parked,` + hidden.Of(q.Store).EntryColumns() + ` FROM quorate_inbox WHERE ` + where
-	results, err := query.All(ctx, q.Store, engine.Statement{Name: "find event", SQL: sql, Args: args})
+func (q Events) entries(ctx context.Context, from query.Store, where string, args ...engine.Value) ([]store.InboxEntry, error) {
+	sql := `SELECT parked AS parked,` + inboxrow.SQLEntryColumns + ` FROM quorate_inbox WHERE ` + where
+	results, err := query.All(ctx, from, engine.Statement{Name: "find event", SQL: sql, Args: args})
 	if err != nil {
 		return nil, err
 	}

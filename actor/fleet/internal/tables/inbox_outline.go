@@ -8,6 +8,7 @@ import (
 
 	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/internal/sql/facts"
+	"github.com/quorate/quorate/internal/sql/inboxrow"
 	"github.com/quorate/quorate/internal/sql/query"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
@@ -26,7 +27,7 @@ func (t Inbox) Outlines(ctx context.Context, seqs []int64, parked bool) ([]store
 		members = append(members, `'`+name+`',`+facts.SQLText(d, "event", name))
 	}
 	outline := `CASE WHEN ` + sizeOf(d, "event") + `<2000 THEN event ELSE CAST(` + object + `(` + strings.Join(members, ",") + `) AS TEXT) END`
-	columns := strings.Replace(hidden.Of(t.Store).EntryColumns(), `event AS event`, outline+` AS event`, 1)
+	columns := strings.Replace(inboxrow.SQLEntryColumns, `event AS event`, outline+` AS event`, 1)
 	results, err := query.All(ctx, t.Store, engine.Statement{
 		Name: "outlines of events",
 		SQL:  withValues(`CAST(? AS BIGINT)`, len(seqs)) + ` SELECT parked AS parked,` + columns + ` FROM v` + lookUp(d, "quorate_inbox", "q", `q.seq=v.x`),

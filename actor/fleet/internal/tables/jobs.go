@@ -71,7 +71,7 @@ func (t Jobs) Shelves(ctx context.Context) (shelves []Shelf, _ error) {
 	sort := `CASE WHEN ` + facts.SQLIsRun(d, "e") + ` OR ` + facts.SQLHas(d, "e.data", "history", inboxrow.JobRecord) + ` THEN '` + string(OfJobOrRun) + `'` +
 		` WHEN k.y IN ('RUNNING','RUNNING+') AND NOT ` + facts.SQLHas(d, "e.data", "history", record.UnstartedKey) +
 		` OR k.y IN ('DONE','DONE+') AND NOT ` + facts.SQLIsReusable(d, "e") + ` THEN '` + string(OfHandlers) + `' ELSE '` + string(OfAny) + `' END`
-	rows, err := query.Rows(ctx, t.Store, "shelves", `WITH RECURSIVE `+query.Definitions("executions n WHERE true")+`,`+
+	rows, err := query.Rows(ctx, byKey(t.Store), "shelves", `WITH RECURSIVE `+query.Definitions("executions n WHERE true")+`,`+
 		`s(y) AS (VALUES ('RUNNING'),('SUSPENDED'),('DONE'),('FAILED'),('CANCELLED')),k(y) AS (SELECT y FROM s UNION ALL SELECT y||'+' FROM s)`+
 		` SELECT d.x AS definition,k.y AS list,(SELECT `+sort+` FROM executions e`+query.NoSortOn(d)+` WHERE e.definition_id=d.x AND e.quorate_list=k.y`+
 		` ORDER BY e.quorate_moved DESC LIMIT 1) AS sort FROM d CROSS JOIN k WHERE d.x<>''`)
@@ -92,7 +92,7 @@ func (t Jobs) DefinitionsWithEvents(ctx context.Context) ([]string, error) {
 	for _, index := range []string{plain, inboxrow.SQLAside} {
 		stmts = append(stmts, engine.Statement{Name: "definitions with events", SQL: eachDefinition(`quorate_inbox n WHERE ` + index)})
 	}
-	results, err := query.All(ctx, t.Store, stmts...)
+	results, err := query.All(ctx, byKey(t.Store), stmts...)
 	return each(query.RowsOf(results...), firstText), err
 }
 

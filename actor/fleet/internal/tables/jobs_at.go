@@ -109,7 +109,7 @@ func (t Jobs) Fitting(ctx context.Context, at JobsAt) ([]JobSpan, error) {
 		` UNION ALL SELECT v.x,h.place,` + sizeOf(d, "h.data") + ` FROM v CROSS JOIN k` +
 		lookUpLatest(d, "quorate_history", "h", isEarlierJobInSpan, "h.place", n) +
 		`) s ORDER BY ` + query.InByteOrder(d, "s.id") + ` DESC,s.place DESC LIMIT ` + strconv.Itoa(n)
-	results, err := query.All(ctx, t.Store, at.statement("sizes at ids", sql))
+	results, err := query.All(ctx, byKey(t.Store), at.statement("sizes at ids", sql))
 	if err != nil {
 		return nil, err
 	}
@@ -167,7 +167,7 @@ func WholeSpans(ids []string) []JobSpan {
 // readAt selects some columns of each table.
 func (t Jobs) readAt(ctx context.Context, at JobsAt, name, ofStarts, ofExecutions, ofEarlierJobs string) ([]engine.Result, error) {
 	d := t.dialect()
-	return query.All(ctx, t.Store,
+	return query.All(ctx, byKey(t.Store),
 		at.statement(name, `SELECT `+ofStarts+` FROM v`+lookUp(d, "quorate_inbox", "q", isStartInSpan(d))),
 		at.statement(name, `SELECT `+ofExecutions+` FROM v`+lookUp(d, "executions", "e", isExecutionInSpan(d))),
 		at.statement(name, `SELECT `+ofEarlierJobs+` FROM v CROSS JOIN k`+lookUp(d, "quorate_history", "h", isEarlierJobInSpan)))

@@ -72,7 +72,7 @@ func (e Ended) count(d engine.Dialect, most int) engine.Statement {
 
 // DefinitionsWithEarlierJobs returns those that have any.
 func (t Jobs) DefinitionsWithEarlierJobs(ctx context.Context) ([]string, error) {
-	rows, err := query.Rows(ctx, t.Store, "definitions with earlier jobs", eachDefinition(`quorate_history n WHERE finished>0`))
+	rows, err := query.Rows(ctx, byKey(t.Store), "definitions with earlier jobs", eachDefinition(`quorate_history n WHERE finished>0`))
 	return each(rows, firstText), err
 }
 

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/internal/base/hidden"
+	"github.com/quorate/quorate/internal/sql/inboxrow"
 	"github.com/quorate/quorate/internal/sql/jobrows"
 	"github.com/quorate/quorate/internal/sql/query"
 	"github.com/quorate/quorate/store"
@@ -83,7 +84,7 @@ func (t Jobs) Starts(ctx context.Context, keys []JobKey) (JobRows, error) {
 func (t Jobs) startColumns() string {
 	d := t.dialect()
 	return jobrows.IsOpenStart(d) + ` AS is_open,q.parked AS is_parked,` + labelsOf(d, "q.execution_id") + ` AS labels,q.was_due AS tried,` +
-		hidden.Of(t.Store).EntryColumns()
+		inboxrow.SQLEntryColumns
 }
 
 func (t Jobs) openStartsIn(result engine.Result) (starts []*JobRow, _ error) {

@@ -5,6 +5,7 @@ import (
 
 	"github.com/quorate/quorate/internal/base/enginectx"
 	"github.com/quorate/quorate/internal/base/failure"
+	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/internal/sql/query"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
@@ -12,6 +13,10 @@ import (
 
 // onCall names the reads for the operators' lists.
 const onCall = "on call"
+
+// byKey returns the store for reads that find their rows by a key. Concurrent ones share requests, so a read that may go
+// through a backlog must not use it.
+func byKey(s *store.Store) query.Store { return hidden.Of(s).Lookups() }
 
 // each turns rows into values. It returns nil if there are none.
 func each[T any](rows []query.Row, read func(query.Row) T) (values []T) {

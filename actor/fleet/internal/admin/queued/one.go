@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/quorate/quorate/actor/fleet/internal/data/lookup"
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/actor/fleet/internal/rules/lifecycle"
 	"github.com/quorate/quorate/store"
@@ -40,10 +41,24 @@ func (r Reader) PhaseOf(x *store.Execution, waiting []store.InboxEntry) (definit
 // Latest returns the run of an id that was accepted last. If that is queued, it has [record.StatusQueued] and no
 // state. Unless the stored one rules that out, it goes through the definition's backlog.
 func (r Reader) Latest(ctx context.Context, definition, id string) (*store.Execution, error) {
+	return r.latest(ctx, definition, id, lookup.Events.Find)
+}
+
+// LatestStarted is Latest for a job or workflow. Only a start begins one, and an index finds that.
+func (r Reader) LatestStarted(ctx context.Context, definition, id string) (*store.Execution, error) {
+	if rules := r.Rules(definition); rules != nil && !rules.Job && !rules.Workflow {
+		return r.Latest(ctx, definition, id)
+	}
+	return r.latest(ctx, definition, id, lookup.Events.FindStart)
+}
+
+type findFunc func(lookup.Events, context.Context, func(*store.InboxEntry) bool) (*store.InboxEntry, error)
+
+func (r Reader) latest(ctx context.Context, definition, id string, find findFunc) (*store.Execution, error) {
 	x, err := r.LoadOf(ctx, definition, id)
 	for err == nil && (x == nil || r.mayBegin(x)) {
 		var first *store.InboxEntry
-		if first, err = r.EventsOf(definition, id).Find(ctx, func(e *store.InboxEntry) bool { return r.Begins(x, e) && !lifecycle.IsSuperseded(x, e) }); err != nil {
+		if first, err = find(r.EventsOf(definition, id), ctx, func(e *store.InboxEntry) bool { return r.Begins(x, e) && !lifecycle.IsSuperseded(x, e) }); err != nil {
 			break
 		}
 		before := x

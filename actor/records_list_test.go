@@ -164,7 +164,8 @@ func TestListsOfRecordsShareRequests(t *testing.T) {
 				t.Errorf("untyped list %d is %+v", i, page)
 			}
 		}
-		if took := time.Since(began); took > 6*roundTrip {
+		// The first, small batches take three round trips. Full ones take four, because their loads need a barrier too.
+		if took := time.Since(began); took > 7*roundTrip {
 			t.Errorf("the lists took %v", took)
 		}
 	})

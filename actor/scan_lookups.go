@@ -17,13 +17,15 @@ func runLookups(ctx context.Context, ops []*readOp[*scan], report func(i int, er
 	ended := make(chan int, len(ops))
 	for i, op := range ops {
 		go func() {
+			hasReturned := false
 			defer func() {
-				if v := recover(); v != nil {
-					errs[i] = notApplied("read", &PanicError{Value: v})
+				if !hasReturned { // after a panic or runtime.Goexit
+					errs[i] = notApplied("read", &PanicError{Value: recover()})
 				}
 				ended <- i
 			}()
 			op.value.result, errs[i] = op.value.run(ctx)
+			hasReturned = true
 		}()
 	}
 	for range ops {

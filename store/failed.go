@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"github.com/quorate/quorate/internal/base/clock"
+	"github.com/quorate/quorate/internal/base/enginectx"
 	"github.com/quorate/quorate/internal/base/errortext"
 	"github.com/quorate/quorate/internal/sql/inboxrow"
 	"github.com/quorate/quorate/internal/sql/query"
@@ -79,6 +80,9 @@ func (s *Store) failedEvents(ctx context.Context, q FailedQuery, condition strin
 		if stmts, err = s.retrying(ctx, q, condition, limit); err != nil {
 			return nil, false, fmt.Errorf("failed events: %w", err)
 		}
+	}
+	if q.ExecutionID != "" && !q.Retrying {
+		ctx = enginectx.Lookup.Mark(ctx)
 	}
 	results, err := s.query(ctx, Linearizable, stmts)
 	if err != nil {

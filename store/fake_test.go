@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/store/engine"
+	"github.com/quorate/quorate/store/internal/lookups"
 )
 
 // fakeEngine is an engine whose answers are the test's. It records what it gets.
@@ -76,7 +77,9 @@ func calmStore(eng *fakeEngine) *Store {
 	if err != nil {
 		panic(err)
 	}
-	return &Store{options: o, eng: eng, traits: eng.traits}
+	s := &Store{options: o, eng: eng, traits: eng.traits}
+	s.lookups = lookups.New(eng, s.sendQuery)
+	return s
 }
 
 // fakeWrites prepares commits of new executions of these ids.

@@ -24,7 +24,7 @@ var exempt = map[string][]string{
 	"searches a backlog, because a plain event has no index by id": {
 		"fleet.Fleet.MendJob", "fleet.Fleet.Terminate/queued", "store.Store.Waiting",
 	},
-	"an operator's report, which counts thousands of rows": {"fleet.Fleet.Inspect", "store.Store.Backlogs", "store.Store.Errors", "store.Store.FailedEvents"},
+	"an operator's report, which counts thousands of rows": {"fleet.Fleet.Inspect", "store.Store.Backlogs", "store.Store.Errors"},
 }
 
 // unmeasured lists, by reason, the calls that take a context and have no row.

@@ -247,8 +247,10 @@ func TestLargeResultsMakeRequestsSmaller(t *testing.T) {
 	withSharer(t, func(t *testing.T, d *database, s *Sharer) {
 		d.padding = strings.Repeat("x", 1<<20)
 		concurrently(crowd, 0, func(i int) { mustLookUp(t, s, i) })
-		if largest := slices.Max(d.sizes); largest*len(d.padding) > maxResponseBytes {
-			t.Errorf("a response had %d MiB", largest)
+		// The sizes are unknown to the requests that leave before the first response.
+		blind, informed := slices.Max(d.sizes[:2*s.slots]), slices.Max(d.sizes[2*s.slots:])
+		if blind > 32 || informed*len(d.padding) > maxResponseBytes {
+			t.Errorf("responses had %d MiB at first, and then %d MiB", blind, informed)
 		}
 	})
 }

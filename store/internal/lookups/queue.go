@@ -156,8 +156,8 @@ func (q *queue) distribute(part []*ticket, results []engine.Result, err error) {
 // followers. So a request ends where its results would exceed maxResponseBytes, if each is as large as the last one
 // of its statement.
 const (
-	maxResponseBytes = 16 << 20
-	unknownBytes     = maxResponseBytes / 64
+	maxResponseBytes = 8 << 20
+	unknownBytes     = maxResponseBytes / 32
 )
 
 // fitting returns how many of the lookups go into the next request, which is at least one.

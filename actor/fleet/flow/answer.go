@@ -127,43 +127,43 @@ func (m *machine) takeCall(e turn.Event) (waits bool) {
 const maxRejections = 100
 
 // decideCalls decides the calls that wait, until it has accepted one. It reports whether the run has news other than that.
-func (m *machine) decideCalls() (news bool, err error) {
+func (m *machine) decideCalls() (progressed bool, err error) {
 	for decided := 0; m.hasCallsToDecide(); decided++ {
 		if decided == maxRejections {
 			return true, m.saveOutcomes()
 		}
 		e, awaited := m.waiting[0], m.run.awaited
-		m.heard = max(m.heard, arrival(e)-1) // events come in order
+		m.deliveredUpTo = max(m.deliveredUpTo, arrival(e)-1) // events come in order
 		if err := m.advance(); err != nil {
 			return false, err
 		}
-		if m.run.awaited != awaited || m.parking != nil {
+		if m.run.awaited != awaited || m.parkErr != nil {
 			return true, nil
 		}
 		answer := m.awaitedAnswer()
 		isWanted := answer != nil && answer.to.Kind == e.Event.Kind
-		if isWanted && !m.ownWaits() && len(m.executing) == 0 {
+		if isWanted && !m.isOwnCallWaiting() && len(m.executing) == 0 {
 			break // it gets a turn of its own, so that it is the event to be parked if what follows from it fails
 		}
 		m.waiting = m.waiting[1:]
 		if isWanted {
 			err = m.offer(answer, e)
 		} else {
-			err = m.reject(e, m.whyNotNow(e.Event.Kind))
+			err = m.reject(e, m.timingRejection(e.Event.Kind))
 		}
 		if errors.Is(err, record.ErrRefused) {
-			err = m.leaveUnfit(e, err)
+			err = m.parkUnanswerable(e, err)
 		}
 		if err != nil {
 			return false, err
 		}
-		news = true
+		progressed = true
 	}
-	return news && !m.answering, nil
+	return progressed && !m.answering, nil
 }
 
-// whyNotNow returns the rejection of a question that the function does not wait for.
-func (m *machine) whyNotNow(question string) error {
+// timingRejection returns the rejection of a question that the function does not wait for.
+func (m *machine) timingRejection(question string) error {
 	if m.hasAsked(question) || m.run.awaited == nil || m.isClosing() {
 		return replies.Passing(fleet.Reject(replies.TooLate, "the run has stopped waiting for this call"))
 	}
@@ -183,7 +183,7 @@ func (m *machine) offer(answer *operation, e turn.Event) error {
 		return err
 	})
 	if m.misused.Load() {
-		m.parking = fleet.Permanent(fmt.Errorf("answer %q: its function uses the Run", answer.Name))
+		m.parkErr = fleet.Permanent(fmt.Errorf("answer %q: its function uses the Run", answer.Name))
 		return nil
 	}
 	if err != nil {
@@ -213,32 +213,32 @@ func (m *machine) reject(e turn.Event, why error) error {
 
 // noteDecided lets the commit with a call's reply keep it from being decided again.
 func (m *machine) noteDecided(e turn.Event) {
-	if e.Event.ID != m.event {
+	if e.Event.ID != m.eventID {
 		m.turn.Inbox.Take(e)
 	} else if m.header.Holding == "" {
-		m.header.Holding = m.event
+		m.header.Holding = m.eventID
 	}
 	m.unsaved = true
 }
 
-// leaveUnfit has a call parked that can get no reply. Only a turn that has done nothing else can park its event, so any
+// parkUnanswerable has a call parked that can get no reply. Only a turn that has done nothing else can park its event, so any
 // other leaves the call for a turn of its own.
-func (m *machine) leaveUnfit(e turn.Event, refusal error) error {
-	if e.Event.ID != m.event {
+func (m *machine) parkUnanswerable(e turn.Event, refusal error) error {
+	if e.Event.ID != m.eventID {
 		return nil
 	}
-	if m.ownCall == ownFresh {
+	if m.ownCall == ownCallFresh {
 		return refusal
 	}
-	m.ownCall, m.unfit = ownUnfit, e
+	m.ownCall, m.callToPark = ownCallToPark, e
 	return nil
 }
 
 // completeAnswer prepares a commit that has a reply. It returns why the run is parked if what follows from the answer has
 // failed, since the reply must not be stored then.
 func (m *machine) completeAnswer() error {
-	if m.parking == nil && m.run != nil && !m.run.presented {
-		m.parking, m.run.presented = m.present(), true
+	if m.parkErr == nil && m.run != nil && !m.run.isDisplayStaged {
+		m.parkErr, m.run.isDisplayStaged = m.stageDisplay(), true
 	}
-	return m.parking
+	return m.parkErr
 }

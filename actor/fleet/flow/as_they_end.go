@@ -33,7 +33,7 @@ func AsTheyEnd[F Awaitable](r *Run, name string, futures ...F) iter.Seq2[int, F]
 		for i := range r.orderOfEnds(name, operations) {
 			// A future is still open here after a cancellation, or if an operator has retried its step. In the
 			// latter case the run may have stored what follows, and a strict replay has to come to that before it waits.
-			mayWait := !r.isStrict() || r.unmet() == nil
+			mayWait := !r.isStrict() || r.firstUnreached() == nil
 			if o := operations[i]; o.Open() && mayWait && !r.scout.skips(o) {
 				r.waitFor(o)
 			}
@@ -48,7 +48,7 @@ func AsTheyEnd[F Awaitable](r *Run, name string, futures ...F) iter.Seq2[int, F]
 // orderOfEnds yields each index of operations once. It stores the same entries as a loop around First.
 func (r *Run) orderOfEnds(name string, operations []*operation) iter.Seq[int] {
 	return func(yield func(int) bool) {
-		rest := newField(r, operations)
+		rest := newPendingSet(r, operations)
 		for len(rest.indexes) > 0 {
 			winner := r.nextToEnd(name, rest)
 			if winner == nil {
@@ -70,14 +70,14 @@ func (r *Run) orderOfEnds(name string, operations []*operation) iter.Seq[int] {
 
 // nextToEnd waits for the first of a field to end. It returns nil if the journal gets no further order, because the
 // run is cancelled or this is a scout.
-func (r *Run) nextToEnd(name string, rest *field) *runlog.Entry {
+func (r *Run) nextToEnd(name string, rest *pendingSet) *runlog.Entry {
 	race, _ := r.declare(runlog.First, name)
 	if r.scout.skips(race) {
 		return nil
 	}
 	if race.Open() {
 		rest.watch()
-		race.field = rest
+		race.pending = rest
 	}
 	if r.await(race) != nil {
 		return nil

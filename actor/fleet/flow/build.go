@@ -46,8 +46,8 @@ func newBuild(workflow string) string {
 	return executable() + "." + strconv.Itoa(defined.times[workflow])
 }
 
-// claim notes that this build adds the entries from here on.
-func (m *machine) claim() {
+// claimForThisBuild notes that this build adds the entries from here on.
+func (m *machine) claimForThisBuild() {
 	h := &m.header
 	if h.Build != m.build {
 		h.Build, h.BuildFrom = m.build, len(m.log.entries)
@@ -57,14 +57,14 @@ func (m *machine) claim() {
 		// Release 0.3 wrote last, and did not note that it lacked a marker.
 		for _, marker := range m.log.markers {
 			if isTrue(marker) {
-				m.log.miss(marker)
+				m.log.markMissed(marker)
 			}
 		}
 	}
 }
 
-// isOwn reports whether this build has added an entry.
-func (m *machine) isOwn(e *runlog.Entry) bool { return e.Place >= m.header.BuildFrom }
+// isFromThisBuild reports whether this build has added an entry.
+func (m *machine) isFromThisBuild(e *runlog.Entry) bool { return e.Place >= m.header.BuildFrom }
 
 const outsideSteps = "the function depends on something that is not in its journal, such as the order of a map, a clock or a flag"
 

@@ -117,7 +117,7 @@ func (r *Run) declareRequest(kind runlog.Kind, name, digest string) *operation {
 	if r.dry || o.isDetached || o.Digest == digest {
 		return o
 	}
-	if o.Digest != "" && r.m.isOwn(o.Entry) {
+	if o.Digest != "" && r.m.isFromThisBuild(o.Entry) {
 		r.m.turn.Worker.Warn("a replay gives a child another input than it was started with", fmt.Errorf("child %q: %s", o.Name, outsideSteps))
 	}
 	if o.State == runlog.Waiting {
@@ -173,7 +173,7 @@ func (m *machine) endCall(call *runlog.Entry, r replies.Result) {
 	// The function has cancelled the future, and has got its error then. Note only that the call can no longer take
 	// effect.
 	if call.Withdrawn {
-		m.log.settle(call)
+		m.log.markCallSettled(call)
 		return
 	}
 	var value json.RawMessage
@@ -195,26 +195,26 @@ var errNoValue = errors.New("the handler does not reply: it was not set with OnC
 // reply, and a call may be deleted. So a run also polls ("looks") for replies, each time that a call's
 // age has doubled.
 const (
-	firstLook = time.Minute
+	firstPoll = time.Minute
 	// auditFrom is the age from which a poll also checks whether a call is lost. That check searches the backlog.
 	auditFrom = time.Hour
 )
 
-// nextLook returns when a run looks for replies, or 0.
-func (m *machine) nextLook() (at int64) {
+// nextPoll returns when a run looks for replies, or 0.
+func (m *machine) nextPoll() (at int64) {
 	for _, call := range m.log.calls {
 		if call.Open() {
-			at = earlier(at, max(call.Began+firstLook.Microseconds(), 2*m.header.Looked-call.Began))
+			at = earlier(at, max(call.Began+firstPoll.Microseconds(), 2*m.header.Looked-call.Began))
 		}
 	}
 	return earlier(at, m.nextCheck())
 }
 
-// lookForReplies ends the calls that have a stored reply, or will never get one. With thorough, as after an operator's
+// pollReplies ends the calls that have a stored reply, or will never get one. With thorough, as after an operator's
 // Resume, it polls before the time is due, and checks for lost calls whatever their age.
-func (m *machine) lookForReplies(thorough bool) error {
+func (m *machine) pollReplies(thorough bool) error {
 	now := time.Now().UnixMicro()
-	if next := m.nextLook(); next == 0 || next > now && !thorough {
+	if next := m.nextPoll(); next == 0 || next > now && !thorough {
 		return nil
 	}
 	m.header.Looked = now
@@ -243,15 +243,15 @@ func (m *machine) lookForReplies(thorough bool) error {
 		}
 	}
 	for i, r := range results {
-		if err := m.actOnLook(calls[i], r); err != nil {
+		if err := m.applyPollResult(calls[i], r); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-// actOnLook deals with what a look has found out about a call.
-func (m *machine) actOnLook(call *runlog.Entry, r replies.Result) error {
+// applyPollResult deals with what a look has found out about a call.
+func (m *machine) applyPollResult(call *runlog.Entry, r replies.Result) error {
 	switch {
 	case !call.IsUnanswered(): // its reply has come meanwhile
 	case r.State == replies.Answered, r.State == replies.Lost:

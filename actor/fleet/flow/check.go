@@ -155,17 +155,17 @@ func (w *workflow) check(ctx context.Context, id string) (Finding, error) {
 		m := &machine{workflow: w, id: id, header: h, log: newJournal(own), keyPrefix: runlog.KeyPrefix(w.name, id, h.Start)}
 		m.turn = idleTurn{step: effects.New(ctx, w.process.Store.Sync(), x)}.parts()
 		m.isChecked = true
-		m.claim()
+		m.claimForThisBuild()
 		return m
 	}
 	m, found := newMachine(), Finding{ID: id}
 	m.run = m.replay()
 	if found.Err = m.run.fault; found.Err == nil {
-		found.Err = m.present()
+		found.Err = m.stageDisplay()
 	}
 	hasFailed := m.run.awaited == nil && m.run.failure != nil
 	if found.Err == nil && hasFailed && !m.recoverUndos() {
-		found.Err = m.parking
+		found.Err = m.parkErr
 	}
 	waits := m.run.awaited != nil
 	var moved []string
@@ -182,7 +182,7 @@ func (w *workflow) check(ctx context.Context, id string) (Finding, error) {
 	if found.Err == nil && len(found.Anew) > 0 { // the replay has stopped at the first
 		ahead := newMachine().explore(nil)
 		found.Err = ahead.scout.misfit
-		for _, name := range ahead.scout.passed[:ahead.scout.behind] {
+		for _, name := range ahead.scout.newSteps[:ahead.scout.newStepsBehind] {
 			if !slices.Contains(found.Anew, name) {
 				found.Anew = append(found.Anew, name)
 			}

@@ -26,17 +26,17 @@ func (r *Run) Finally(name string, do func(ctx context.Context, key string) erro
 	r.register(name, do, true, opts)
 }
 
-// keptRefusals is after how many errors of cancellation the journal no longer lists what is refused.
-const keptRefusals = 100
+// maxRecordedCancelErrors is after how many errors of cancellation the journal no longer lists what is refused.
+const maxRecordedCancelErrors = 100
 
-// refuses reports whether a new operation gets ErrCancelled without an entry, because the function has
+// cancelsWithoutEntry reports whether a new operation gets ErrCancelled without an entry, because the function has
 // ignored many such errors. Otherwise it tells operators of a step that is about to get it.
-func (r *Run) refuses(kind runlog.Kind, name string) bool {
+func (r *Run) cancelsWithoutEntry(kind runlog.Kind, name string) bool {
 	if !r.sawCancel || !r.m.isClosing() || kind == runlog.Change {
 		return false
 	}
-	if isOwed(kind) { // it is never left out
-		if r.refusals > keptRefusals && len(r.m.log.named) >= r.m.MaxSteps+closingSteps {
+	if runsWhileClosing(kind) { // it is never left out
+		if r.cancelErrors > maxRecordedCancelErrors && len(r.m.log.named) >= r.m.MaxSteps+closingSteps {
 			r.endCancelled()
 		}
 		return false
@@ -44,13 +44,13 @@ func (r *Run) refuses(kind runlog.Kind, name string) bool {
 	if kind == runlog.Step {
 		r.m.turn.Worker.Warn("a cancelled run skips a step", fmt.Errorf("step %q: to clean up, use Run.Finally or Run.Undo", name))
 	}
-	return r.refusals > keptRefusals
+	return r.cancelErrors > maxRecordedCancelErrors
 }
 
-// countRefusal ends a function that ignores ErrCancelled for ever, as if it had returned that.
-func (r *Run) countRefusal() {
-	r.refusals++
-	if r.m.isClosing() && r.refusals > r.m.MaxSteps+closingSteps {
+// countCancelError ends a function that ignores ErrCancelled for ever, as if it had returned that.
+func (r *Run) countCancelError() {
+	r.cancelErrors++
+	if r.m.isClosing() && r.cancelErrors > r.m.MaxSteps+closingSteps {
 		r.endCancelled()
 	}
 }
@@ -60,15 +60,15 @@ func (r *Run) endCancelled() {
 	runtime.Goexit()
 }
 
-// stopIfDoomed keeps a deferred call from adding a step while a panic or runtime.Goexit is about to park the run.
-func (r *Run) stopIfDoomed(stack *callStack) {
+// abortIfUnwinding keeps a deferred call from adding a step while a panic or runtime.Goexit is about to park the run.
+func (r *Run) abortIfUnwinding(stack *callStack) {
 	switch cause, site := unwoundBy(stack.callers()); cause {
 	case "runtime.Goexit":
 		r.abort(fleet.Permanent(errors.New("the workflow has ended its goroutine")))
 	case panicFunction:
 		if !r.isStrict() {
 			r.stopUnlessRecovered(site)
-		} else if !r.m.header.CancelledTwice { // see overlooksPanic
+		} else if !r.m.header.CancelledTwice { // see ignoresPanic
 			r.abort(fleet.Permanent(fmt.Errorf("the workflow panics at %s, and a deferred call then begins a step; use Run.Finally", site)))
 		}
 	}

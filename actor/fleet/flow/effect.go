@@ -25,17 +25,17 @@ import (
 // statements get their own commit. So if parallel steps write to the database, their commits happen one after the
 // other.
 func (r *Run) Exec(name, sql string, args ...any) {
-	r.once(runlog.Exec, name, func(s *effects.Step) { s.Exec(sql, args...) })
+	r.addEffect(runlog.Exec, name, func(s *effects.Step) { s.Exec(sql, args...) })
 }
 
 // Publish hands data to a publisher of the fleet with the run's next commit, exactly once: see
 // [fleet.Fleet.Publisher]. The journal records the call under name, as it does a step.
 func (r *Run) Publish(name, target string, data any) {
-	r.once(runlog.Publish, name, func(s *effects.Step) { s.Publish(target, data) })
+	r.addEffect(runlog.Publish, name, func(s *effects.Step) { s.Publish(target, data) })
 }
 
-// once adds something to the commit that stores its entry as done.
-func (r *Run) once(kind runlog.Kind, name string, add func(*effects.Step)) {
+// addEffect adds something to the commit that stores its entry as done.
+func (r *Run) addEffect(kind runlog.Kind, name string, add func(*effects.Step)) {
 	o, _ := r.declare(kind, name)
 	if o.State == runlog.Done || o.isDetached || r.dry {
 		return
@@ -51,15 +51,15 @@ func (r *Run) once(kind runlog.Kind, name string, add func(*effects.Step)) {
 	}
 	err := m.turn.Steps.Ask(m.keyPrefix+o.Name, add)
 	mayOmit := group == runlog.ForwardEffects || m.wasParked || m.header.CancelledTwice
-	dispensable := m.header.Cancelled && mayOmit
-	if err != nil && dispensable {
+	omitsIfRefused := m.header.Cancelled && mayOmit
+	if err != nil && omitsIfRefused {
 		m.header.Omits = group // what follows may rest on it
 		r.omit(o, err)
 		return
 	}
 	r.require(string(kind), o.Name, err)
 	m.log.succeed(o.Entry, nil)
-	if dispensable && kind == runlog.Exec && m.header.Dispensable == runlog.NoEffects {
+	if omitsIfRefused && kind == runlog.Exec && m.header.Dispensable == runlog.NoEffects {
 		m.header.Dispensable = group
 	}
 }
@@ -71,11 +71,11 @@ func (r *Run) saveSQLOfStep() {
 	if !m.turn.Steps.HasSQLOfStep() {
 		return
 	}
-	m.failedSave = m.save()
+	m.saveErr = m.save()
 	// What the function does about the step's outcome still has to be stored before it waits.
 	m.unsaved = true
-	if m.failedSave != nil {
-		r.abort(m.failedSave)
+	if m.saveErr != nil {
+		r.abort(m.saveErr)
 	}
 }
 
@@ -83,7 +83,7 @@ var errRefusedCommit = errors.New("the run was cancelled, and this or an effect 
 
 // effectsGroup returns the narrowest selection that has an effect which the function asks for now.
 func (r *Run) effectsGroup() runlog.Effects {
-	last := r.declared[r.culprit] // a child that was cancelled with the run has failed
+	last := r.declared[r.failedStep] // a child that was cancelled with the run has failed
 	if r.sawCancel {
 		return runlog.AllEffects
 	}
@@ -101,7 +101,7 @@ func (r *Run) omit(o *operation, why error) {
 	r.m.turn.Worker.Warn("an Exec or Publish of a cancelled run was refused, so the run continues without it", fmt.Errorf("%s %q: %w", o.Kind, o.Name, why))
 }
 
-// isOwed reports whether entries of a kind take effect also in a run that is cancelled or has failed.
-func isOwed(kind runlog.Kind) bool {
+// runsWhileClosing reports whether entries of a kind take effect also in a run that is cancelled or has failed.
+func runsWhileClosing(kind runlog.Kind) bool {
 	return kind == runlog.Undo || kind == runlog.Exec || kind == runlog.Publish
 }

@@ -32,7 +32,7 @@ func (m *machine) cancel() error {
 	}
 	// The run was about to be parked. Drop the function's state, so that a replay finds out whether the reason
 	// outlasts the cancellation.
-	if m.parking != nil {
+	if m.parkErr != nil {
 		m.run.unwind()
 		m.run = nil
 	}
@@ -47,7 +47,7 @@ func (m *machine) cancel() error {
 // closeWork ends or withdraws the steps, waits and calls of a run that is cancelled or fails. The caller cancels the
 // children.
 func (m *machine) closeWork() error {
-	if err := m.stopSteps(errGivenUp); err != nil {
+	if err := m.stopSteps(errStepCancelled); err != nil {
 		return err
 	}
 	if err := m.withdrawCalls(); err != nil {
@@ -59,10 +59,10 @@ func (m *machine) closeWork() error {
 // cancelOpen ends the open entries, except compensations, running children, and the calls whose replies a closing run
 // awaits.
 func (m *machine) cancelOpen() error {
-	if err := m.stopSteps(errGivenUp); err != nil {
+	if err := m.stopSteps(errStepCancelled); err != nil {
 		return err
 	}
-	m.parking = nil // a step that is cancelled needs no operator
+	m.parkErr = nil // a step that is cancelled needs no operator
 	for _, e := range m.log.named {
 		if e.Open() && e.Kind != runlog.Undo && !m.outlastsClosing(e) {
 			m.log.end(e, runlog.Cancelled)
@@ -86,7 +86,7 @@ func (m *machine) conclude() (finished bool, err error) {
 		r.concluded = false
 	}
 	if r.failure == nil && m.header.Failure == nil {
-		if err := m.spawnChildren(); err != nil || m.parking != nil || slices.ContainsFunc(r.queue, func(o *operation) bool { return !o.raced }) {
+		if err := m.spawnChildren(); err != nil || m.parkErr != nil || slices.ContainsFunc(r.queue, func(o *operation) bool { return !o.raced }) {
 			return false, err
 		}
 		if !r.concluded {
@@ -95,7 +95,7 @@ func (m *machine) conclude() (finished bool, err error) {
 			}
 			r.concluded = true
 		}
-		return !r.queueUndo(func(o *operation) bool { return o.Final }) && !m.returned, nil
+		return !r.queueUndo(func(o *operation) bool { return o.Final }) && !m.hasReturnedMessage, nil
 	}
 	if m.isLenient() && !m.recoverUndos() {
 		return false, nil
@@ -116,15 +116,15 @@ func (m *machine) conclude() (finished bool, err error) {
 			m.header.Failure = r.failure
 		}
 	}
-	if m.hasWorkUnderWay() {
+	if m.hasWorkInProgress() {
 		return false, nil
 	}
-	if r.queueUndo(func(*operation) bool { return true }) || m.returned {
+	if r.queueUndo(func(*operation) bool { return true }) || m.hasReturnedMessage {
 		return false, nil
 	}
-	m.header.Reopens = m.placesToReopen()
-	if m.canRetry(r.culprit) {
-		m.header.RetryFrom = r.culprit
+	m.header.Reopens = m.indexesToReopen()
+	if m.canRetry(r.failedStep) {
+		m.header.RetryFrom = r.failedStep
 		m.reopenCancelled()
 	}
 	return true, nil
@@ -139,10 +139,10 @@ func (m *machine) warnOfEarlierChildren() {
 	}
 }
 
-// overlooksPanic reports whether a function that has panicked counts as cancelled, instead of parking the run. Code
+// ignoresPanic reports whether a function that has panicked counts as cancelled, instead of parking the run. Code
 // behind the panic might register further compensations, so this takes an operator's second request to cancel. The
 // function must also have come to every step that the journal has.
-func (r *Run) overlooksPanic(fault error) bool {
+func (r *Run) ignoresPanic(fault error) bool {
 	_, panicked := errors.AsType[*actor.PanicError](fault)
 	return panicked && r.m.header.CancelledTwice && r.lastUnreached() == 0
 }
@@ -204,9 +204,9 @@ func (r *Run) mayRepeat(name string) bool {
 	if o == nil || o.Kind != runlog.Step || o.raced {
 		return false
 	}
-	cameToNothing := o.State == runlog.Failed || o.State == runlog.Cancelled
+	isUnsuccessful := o.State == runlog.Failed || o.State == runlog.Cancelled
 	isLastSeen := o.seenAt == 0 || o.seenAt == len(r.declared)
-	return cameToNothing && isLastSeen
+	return isUnsuccessful && isLastSeen
 }
 
 // retry lets a failed run go on from a step, and from those that have failed together with it.
@@ -215,13 +215,13 @@ func (m *machine) retry(from *runlog.Entry) error {
 	if len(dry.declared) == len(m.log.named) { // otherwise the code has changed, and does not tell
 		for name, o := range dry.declared {
 			if dry.mayRepeat(name) {
-				m.log.forgive(o.Entry)
+				m.log.resetAttempts(o.Entry)
 			}
 		}
 	}
-	m.log.forgive(from)
+	m.log.resetAttempts(from)
 	m.header.ForgetFailure()
-	return m.takeBackDisplay()
+	return m.revertDisplay()
 }
 
 // canRetry reports whether an operator may retry the failed run from a step. That is sound only if the step's failure

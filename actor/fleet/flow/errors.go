@@ -75,8 +75,8 @@ func (e *storedError) As(target any) bool {
 }
 
 func (e *storedError) Is(target error) bool {
-	wiser, r := e.seen.Learn(target), e.of.run
-	if wiser == nil {
+	learned, r := e.seen.Learn(target), e.of.run
+	if learned == nil {
 		return false
 	}
 	// The fields of the run may be read only from inside its function.

@@ -66,10 +66,10 @@ const longTurn = 5 * time.Second
 
 // mayStart reports whether this turn may start another step.
 func (m *machine) mayStart() bool {
-	if m.parking != nil || m.turn.Worker.Leaving() {
+	if m.parkErr != nil || m.turn.Worker.Leaving() {
 		return false
 	}
-	hasTimeLeft := m.since.IsZero() || time.Since(m.since) < longTurn
+	hasTimeLeft := m.firstStepAt.IsZero() || time.Since(m.firstStepAt) < longTurn
 	return len(m.executing) > 0 || hasTimeLeft
 }
 
@@ -87,7 +87,7 @@ func (m *machine) launch() error {
 			// The journal had room when the step was declared, but the results of other steps may have filled it
 			// since.
 			if m.log.bytes >= m.MaxBytes && !m.isClosing() {
-				m.parking = fleet.Permanent(fmt.Errorf("step %q: %w", o.Name, m.log.errFull()))
+				m.parkErr = fleet.Permanent(fmt.Errorf("step %q: %w", o.Name, m.log.errFull()))
 				return nil
 			}
 			if o.Kind == runlog.Undo && o.Attempts == 0 && o.Due == 0 {
@@ -111,7 +111,7 @@ func (m *machine) launch() error {
 		}
 		return nil
 	}
-	m.since = cmp.Or(m.since, time.Now())
+	m.firstStepAt = cmp.Or(m.firstStepAt, time.Now())
 	isParallel := len(m.executing)+len(due) > 1
 	for _, o := range due {
 		m.startAttempt(o, isParallel)
@@ -136,8 +136,8 @@ func (m *machine) startAttempt(o *operation, isParallel bool) {
 	m.executing[o.Entry] = x
 }
 
-// errGivenUp is the cause with which a step's context ends if the run no longer wants the step.
-var errGivenUp = fmt.Errorf("%w: %w", context.Canceled, ErrCancelled)
+// errStepCancelled is the cause with which a step's context ends if the run no longer wants the step.
+var errStepCancelled = fmt.Errorf("%w: %w", context.Canceled, ErrCancelled)
 
 // takeScope returns the one that an earlier attempt of the turn has left, or else a new one, which takes five allocations.
 func (m *machine) takeScope() (s scope) {
@@ -155,7 +155,7 @@ func (m *machine) spawnChildren() error {
 		if isRequest(o.Entry) && o.State == runlog.Waiting {
 			if err := m.sendRequest(o); fault.IsAgain(err) {
 				m.turn.Worker.Warn("a run waits for the end of an upgrade", err)
-				m.parking = err
+				m.parkErr = err
 				return nil
 			} else if err != nil {
 				return err
@@ -260,7 +260,7 @@ func (m *machine) saveEarlierStatements(o outcome) error {
 	}
 	err := m.save()
 	if err != nil {
-		// The step still counts as executing. So windDown receives its outcome and stores it, or abandonSteps drops it.
+		// The step still counts as executing. So saveOutcomesAfterFailedCommit receives its outcome and stores it, or abandonSteps drops it.
 		go func(o outcome) { m.outcomes <- o }(o) // a closure over o would allocate for each step
 	}
 	return err
@@ -284,21 +284,21 @@ func (m *machine) record(o outcome) {
 	e := o.step.Entry
 	m.release(e)
 	// The step may have sent the run a message this very moment, which is not delivered yet.
-	m.heard = min(m.heard, time.Now().UnixMicro()-1)
+	m.deliveredUpTo = min(m.deliveredUpTo, time.Now().UnixMicro()-1)
 	if o.step.policy.SharedCommit && o.failure.Err == nil && o.asked == nil {
-		m.putOff()
+		m.postponeCommit()
 	} else {
 		m.unsaved = true
 	}
 	switch {
 	case o.failure.Err == nil:
 		if o.asked != nil {
-			m.turn.Steps.Attach(e, turn.Effects{Commit: o.asked, Refused: m.voidIfRefusedForGood(ifRefused(*e, o.step.policy))})
+			m.turn.Steps.Attach(e, turn.Effects{Commit: o.asked, Refused: m.voidOnFinalRefusal(ifRefused(*e, o.step.policy))})
 		}
 		e.Attempts++
 		m.log.succeed(e, o.value)
 	case e.Withdrawn:
-		m.log.fail(e, errWithdrawn())
+		m.log.fail(e, errFutureCancelled())
 	case o.interrupted:
 		m.log.set(e, runlog.Waiting)
 	default:
@@ -316,11 +316,11 @@ func (m *machine) recordFailure(o *operation, f attempt.Failure) {
 	isOutage := state == runlog.Parked && !mistaken && !o.policy.Halt
 	switch {
 	case isOutage && m.run.hasLost(o): // The run may never need the step, so that must not hold it up.
-		m.log.forgive(o.Entry)
+		m.log.resetAttempts(o.Entry)
 	case mistaken, state == runlog.Parked:
 		o.Due = 0
 		m.log.set(o.Entry, runlog.Parked)
-		m.parking = cmp.Or(m.parking, parkedAt(o.Name, f.Err))
+		m.parkErr = cmp.Or(m.parkErr, parkedAt(o.Name, f.Err))
 	case state == runlog.Failed:
 		m.log.end(o.Entry, runlog.Failed)
 		m.turn.Worker.Warn("a step has failed for good", fmt.Errorf("step %q: %w", o.Name, f.Err))
@@ -393,10 +393,10 @@ func (m *machine) stopSteps(cause error) error {
 	return nil
 }
 
-// windDown stores the outcomes of steps after a commit has met a conflict or was refused, so that those steps do not
+// saveOutcomesAfterFailedCommit stores the outcomes of steps after a commit has met a conflict or was refused, so that those steps do not
 // run again. The executing steps may finish after a refusal, or while the run is suspended. Otherwise they are
 // cancelled, since another turn may already go on with the run, or the run has ended.
-func (m *machine) windDown(why error) {
+func (m *machine) saveOutcomesAfterFailedCommit(why error) {
 	if errors.Is(why, store.ErrConflict) {
 		// The run may be suspended, so steps that still wait for the CPU are left to the next turn.
 		for _, x := range m.executing {
@@ -420,7 +420,7 @@ func (m *machine) windDown(why error) {
 		case <-cancelled:
 			mayFinish, cancelled = false, nil
 			if m.turn.Inbox.HasCancelRequest() {
-				m.cancelSteps(errGivenUp)
+				m.cancelSteps(errStepCancelled)
 			}
 		}
 	}

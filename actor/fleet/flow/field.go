@@ -10,8 +10,8 @@ import (
 // The machine looks at all choices of a wait several times in each turn. If each round of AsTheyEnd offered all that
 // remain, the loop would take quadratic time. So a field offers only a few, among which the winner must be.
 
-// field is the operations that [AsTheyEnd] has not yielded yet.
-type field struct {
+// pendingSet is the operations that [AsTheyEnd] has not yielded yet.
+type pendingSet struct {
 	run        *Run
 	operations []*operation            // all that it was given
 	indexes    map[*runlog.Entry][]int // of those that remain
@@ -28,18 +28,18 @@ type field struct {
 // timer to fire or the next receive to get a message, and the journal records when a step, child or call ends.
 type operationGroup struct{ open []*operation }
 
-func newField(r *Run, operations []*operation) *field {
-	f := &field{run: r, operations: operations, indexes: make(map[*runlog.Entry][]int, len(operations))}
+func newPendingSet(r *Run, operations []*operation) *pendingSet {
+	f := &pendingSet{run: r, operations: operations, indexes: make(map[*runlog.Entry][]int, len(operations))}
 	for i, o := range operations {
 		f.indexes[o.Entry] = append(f.indexes[o.Entry], i)
 	}
 	return f
 }
 
-func (f *field) has(e *runlog.Entry) bool { return f.indexes[e] != nil }
+func (f *pendingSet) has(e *runlog.Entry) bool { return f.indexes[e] != nil }
 
 // remove takes an operation out of the field, and returns its indexes.
-func (f *field) remove(e *runlog.Entry) []int {
+func (f *pendingSet) remove(e *runlog.Entry) []int {
 	indexes := f.indexes[e]
 	delete(f.indexes, e)
 	f.offered = nil
@@ -47,7 +47,7 @@ func (f *field) remove(e *runlog.Entry) []int {
 }
 
 // watch prepares the field for choices.
-func (f *field) watch() {
+func (f *pendingSet) watch() {
 	if f.isWatched {
 		return
 	}
@@ -80,8 +80,8 @@ func (f *field) watch() {
 	}
 }
 
-func (f *field) compareEnds(a, b *operation) int {
-	endOfA, endOfB := f.run.m.momentOf(a), f.run.m.momentOf(b)
+func (f *pendingSet) compareEnds(a, b *operation) int {
+	endOfA, endOfB := f.run.m.endTimeOf(a), f.run.m.endTimeOf(b)
 	switch {
 	case endOfA.before(endOfB):
 		return -1
@@ -92,7 +92,7 @@ func (f *field) compareEnds(a, b *operation) int {
 }
 
 // choices returns a few operations for which the machine decides as it would for all that remain.
-func (f *field) choices() []*operation {
+func (f *pendingSet) choices() []*operation {
 	f.noteEnds()
 	if f.offered != nil {
 		return f.offered
@@ -109,13 +109,13 @@ func (f *field) choices() []*operation {
 	}
 	for _, g := range f.groups {
 		// With one more than the header lists, awaitedChildren sees whether there are too many.
-		f.offered = append(f.offered, g.front(mostAwaited+1)...)
+		f.offered = append(f.offered, g.front(maxAwaited+1)...)
 	}
 	return f.offered
 }
 
 // noteEnds adds the operations that have ended since the last call to f.ended.
-func (f *field) noteEnds() {
+func (f *pendingSet) noteEnds() {
 	ends := f.run.m.log.ends
 	for _, e := range ends[f.seen:] {
 		if !f.has(e) {

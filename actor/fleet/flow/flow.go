@@ -63,7 +63,7 @@ func Define[In, Out any](f *fleet.Fleet, name string, run func(r *Run, in In) (O
 	if run == nil {
 		panic(fmt.Sprintf("flow: the workflow %q has no function", name))
 	}
-	w := &workflow{name: name, fleet: f, process: hidden.Of(f).Process(), build: newBuild(name), accepts: starts[In], run: func(r *Run, input *runlog.Entry) (json.RawMessage, error) {
+	w := &workflow{name: name, fleet: f, process: hidden.Of(f).Process(), build: newBuild(name), accepts: checkStartInput[In], run: func(r *Run, input *runlog.Entry) (json.RawMessage, error) {
 		in, err := read[In](r, input)
 		r.require("the input of", name, err)
 		out, err := run(r, in)
@@ -154,15 +154,15 @@ func decode[T any](text string) (value T, err error) {
 	return value, nil
 }
 
-func fits[T any](text json.RawMessage) error {
+func checkDecodes[T any](text json.RawMessage) error {
 	_, err := decode[T](string(text))
 	return err
 }
 
-// starts returns why a text cannot be the input of a run, or nil. Beyond a text that does not decode, it refuses one
+// checkStartInput returns why a text cannot be the input of a run, or nil. Beyond a text that does not decode, it refuses one
 // whose fields have other names, which would start the run on zero values.
-func starts[T any](text json.RawMessage) error {
-	return cmp.Or(fits[T](text), statejson.CheckKnown(string(text), reflect.TypeFor[T]()))
+func checkStartInput[T any](text json.RawMessage) error {
+	return cmp.Or(checkDecodes[T](text), statejson.CheckKnown(string(text), reflect.TypeFor[T]()))
 }
 
 // read decodes an entry's value, and returns an error if a field seems to have been renamed since the value was

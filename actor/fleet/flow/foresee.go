@@ -17,8 +17,8 @@ func foresee(paused *Run, stored *machine) error {
 		return ahead.scout.misfit
 	}
 	for _, e := range stored.log.entries {
-		owed := e.Kind == runlog.Undo && e.Open()
-		if !owed || paused.declared[e.Name] != nil || ahead.mayComeTo(e) {
+		isOpenUndo := e.Kind == runlog.Undo && e.Open()
+		if !isOpenUndo || paused.declared[e.Name] != nil || ahead.mayReach(e) {
 			continue
 		}
 		if e.Final {
@@ -60,11 +60,11 @@ func movedWaits(paused *Run, stored *machine) (names []string) {
 			return !hasEffect(e) || paused.declared[e.Name] != nil || !stored.preceded(e, wait.Entry)
 		})
 		name := runlog.BaseName(wait.Name)
-		showsMove := func(way *Run) bool {
-			waitsAgain := way.uses[name] > paused.uses[name]
-			return waitsAgain && slices.ContainsFunc(crossed, func(e *runlog.Entry) bool { return way.declared[e.Name] != nil })
+		showsMove := func(predicted *Run) bool {
+			waitsAgain := predicted.uses[name] > paused.uses[name]
+			return waitsAgain && slices.ContainsFunc(crossed, func(e *runlog.Entry) bool { return predicted.declared[e.Name] != nil })
 		}
-		if len(crossed) > 0 && slices.ContainsFunc(stored.roam(""), showsMove) {
+		if len(crossed) > 0 && slices.ContainsFunc(stored.predictPaths(""), showsMove) {
 			names = append(names, wait.Name)
 		}
 	}

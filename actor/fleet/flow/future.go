@@ -77,10 +77,10 @@ func First(r *Run, name string, futures ...Awaitable) (int, error) {
 	}
 	o, _ := r.declare(runlog.First, name)
 	for _, f := range futures {
-		rival := f.operation()
-		rival.noteAwaited()
+		candidate := f.operation()
+		candidate.noteAwaited()
 		if !o.isDetached {
-			rival.raced, o.rivals = true, append(o.rivals, rival)
+			candidate.raced, o.candidates = true, append(o.candidates, candidate)
 		}
 	}
 	if i, invents := r.scout.inventedWinner(o, len(futures)); invents {
@@ -90,7 +90,7 @@ func First(r *Run, name string, futures ...Awaitable) (int, error) {
 	if err != nil {
 		return -1, err
 	}
-	i := slices.IndexFunc(o.rivals, func(rival *operation) bool { return rival.Name == winner })
+	i := slices.IndexFunc(o.candidates, func(candidate *operation) bool { return candidate.Name == winner })
 	if i < 0 {
 		r.require("first", o.Name, fmt.Errorf("its winner %q is not among the futures", winner))
 	}
@@ -112,9 +112,9 @@ func (f *Future[T]) Cancel() {
 	o.Withdrawn = true
 	switch x, executes := m.executing[o.Entry]; {
 	case executes:
-		x.cancel(errGivenUp)
+		x.cancel(errStepCancelled)
 	case m.log.children[o.Child] != o.Entry:
-		m.log.fail(o.Entry, errWithdrawn())
+		m.log.fail(o.Entry, errFutureCancelled())
 	case !again:
 		m.turn.Children.CancelChild(o.Child)
 		m.log.touch(o.Entry)
@@ -122,7 +122,7 @@ func (f *Future[T]) Cancel() {
 	}
 }
 
-// errWithdrawn ends an entry as failed. The state Cancelled would tell that the run is.
-func errWithdrawn() *runlog.Error {
+// errFutureCancelled ends an entry as failed. The state Cancelled would tell that the run is.
+func errFutureCancelled() *runlog.Error {
 	return &runlog.Error{Text: "the future was cancelled", Causes: []string{ErrCancelled.Error()}}
 }

@@ -36,7 +36,7 @@ func (r *Run) isCatchingUp() bool {
 		return false
 	}
 	// The steps that the function has not come to may also have been removed. Then the run is moving on.
-	ahead := r.lookAhead()
+	ahead := r.reachable()
 	return slices.ContainsFunc(r.m.log.entries[:o.Skips+1], func(e *runlog.Entry) bool {
 		return isStep(e) && r.declared[e.Name] == nil && ahead[e.Name] != nil
 	})
@@ -59,22 +59,22 @@ func (r *Run) stopUnlessRecovered(site string) {
 // reportSkip names a run whose function goes on to something new, although it has not come to a stored step. Each such
 // run may repeat or miss work, so each is counted in the log, but only once for a deployment.
 func (r *Run) reportSkip(next string) {
-	m, place := r.m, r.lastUnreached()
+	m, index := r.m, r.lastUnreached()
 	inWorker := m.ctx != nil
-	if place == 0 || m.skipReported || r.dry || !inWorker {
+	if index == 0 || m.skipReported || r.dry || !inWorker {
 		return
 	}
 	m.skipReported = true
 	wasReported := slices.ContainsFunc(m.log.entries, func(e *runlog.Entry) bool {
-		skipsInThisBuild := e.Skips > 0 && m.isOwn(e)
-		return isStep(e) && (e.Skips == place || skipsInThisBuild)
+		skipsInThisBuild := e.Skips > 0 && m.isFromThisBuild(e)
+		return isStep(e) && (e.Skips == index || skipsInThisBuild)
 	})
 	if wasReported || m.hasReturned() {
 		return
 	}
-	skipped := r.unmet()
+	skipped := r.firstUnreached()
 	cause := "the code has changed"
-	if m.isOwn(skipped) {
+	if m.isFromThisBuild(skipped) {
 		cause = outsideSteps
 	}
 	m.turn.Worker.LeavesPath(skipped.Name, next, cause)

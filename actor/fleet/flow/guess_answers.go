@@ -15,14 +15,14 @@ import (
 // the way to an Answer, so they decide only where waiting would take long.
 const shortBackoff = 3 * time.Second
 
-// waitsInVain reports whether a call would wait for a long backoff, although the function has left its Answer behind.
-func (m *machine) waitsInVain(call turn.Event) bool {
+// cannotBeAnsweredSoon reports whether a call would wait for a long backoff, although the function has left its Answer behind.
+func (m *machine) cannotBeAnsweredSoon(call turn.Event) bool {
 	if m.run.awaited == nil || len(m.executing) > 0 {
 		return false
 	}
-	patience := max(record.FirstDue(call.InboxEntry).Add(shortBackoff).UnixMicro(), time.Now().UnixMicro())
+	waitLimit := max(record.FirstDue(call.InboxEntry).Add(shortBackoff).UnixMicro(), time.Now().UnixMicro())
 	question := call.Event.Kind
-	return m.nextAttempt() > patience && m.hasAsked(question) && !m.mayAskAgain(question)
+	return m.nextAttempt() > waitLimit && m.hasAsked(question) && !m.mayAskAgain(question)
 }
 
 // mayAskAgain reports whether the waiting function may come to an [Answer] of a question that it has asked before.
@@ -30,13 +30,13 @@ func (m *machine) mayAskAgain(question string) bool {
 	if m.repeatsStepAround(question) {
 		return true
 	}
-	ways := m.roam("")
-	if !slices.ContainsFunc(ways, func(r *Run) bool { return !r.hasPanicked() }) {
+	paths := m.predictPaths("")
+	if !slices.ContainsFunc(paths, func(r *Run) bool { return !r.hasPanicked() }) {
 		return true
 	}
 	name := runlog.Name(runlog.Answer, question, 1)
 	asksAgain := func(r *Run) bool { return r.uses[name] > m.run.uses[name] || r.next != nil }
-	return slices.ContainsFunc(ways, asksAgain) || asksAgain(m.roamAfterFailure())
+	return slices.ContainsFunc(paths, asksAgain) || asksAgain(m.predictPathAfterFailure())
 }
 
 // repeatsStepAround reports whether the function waits for a step that it has also come to before its last Answer of a

@@ -27,13 +27,13 @@ func (r *Run) checkEnd() {
 	}
 	var dropped *runlog.Entry // by a deployment
 	for _, e := range r.m.log.entries[:r.lastUnreached()+1] {
-		owesFinally := e.Final && e.Open() && e.Forgiven == 0
-		if owesFinally && r.declared[e.Name] == nil {
+		isOpenFinally := e.Final && e.Open() && e.Forgiven == 0
+		if isOpenFinally && r.declared[e.Name] == nil {
 			r.abort(errLacksFinally(e))
 		}
 		if !hasEffect(e) || r.declared[e.Name] != nil {
 			continue
-		} else if r.m.isOwn(e) {
+		} else if r.m.isFromThisBuild(e) {
 			r.require(string(e.Kind), e.Name, fmt.Errorf("the build that stored it no longer comes to it: %s; fix the code, or terminate the run", outsideSteps))
 		} else if dropped == nil {
 			dropped = e
@@ -66,22 +66,22 @@ func (r *Run) checkInput(o *operation, digest string) {
 	} else if o.Digest == o.digest {
 		return
 	}
-	const cure = "put what tells them apart into the names, make what is random in a step, or use Run.Changed"
-	switch twin := r.m.log.digests[o.digest]; {
+	const fix = "put what tells them apart into the names, make what is random in a step, or use Run.Changed"
+	switch duplicate := r.m.log.digests[o.digest]; {
 	case o.Digest == "" && o.State != runlog.Waiting: // release 0.3 has started it
-	case twin != nil && !r.sharesInput(o, twin):
-		r.require(string(o.Kind), o.Name, fmt.Errorf("it now has the input of %q; %s", twin.Name, cure))
+	case duplicate != nil && !r.sharesInput(o, duplicate):
+		r.require(string(o.Kind), o.Name, fmt.Errorf("it now has the input of %q; %s", duplicate.Name, fix))
 	case o.Digest == "":
-	case r.lookAtInputs().scout.inputs[o.Digest] && r.lookAtInputs().scout.inputs[o.digest]:
-		r.require(string(o.Kind), o.Name, fmt.Errorf("its input now goes to another %s of that name; %s", o.Kind, cure))
+	case r.collectInputs().scout.inputs[o.Digest] && r.collectInputs().scout.inputs[o.digest]:
+		r.require(string(o.Kind), o.Name, fmt.Errorf("its input now goes to another %s of that name; %s", o.Kind, fix))
 	}
 }
 
 // sharesInput reports whether the code gives two children the same input, such as today's date.
-func (r *Run) sharesInput(o *operation, twin *runlog.Entry) bool {
-	if now := r.declared[twin.Name]; now != nil {
+func (r *Run) sharesInput(o *operation, duplicate *runlog.Entry) bool {
+	if now := r.declared[duplicate.Name]; now != nil {
 		return now.digest == o.digest
 	}
-	ahead := r.lookAtInputs().declared
-	return ahead[o.Name] != nil && ahead[twin.Name] != nil && ahead[o.Name].digest == ahead[twin.Name].digest
+	ahead := r.collectInputs().declared
+	return ahead[o.Name] != nil && ahead[duplicate.Name] != nil && ahead[o.Name].digest == ahead[duplicate.Name].digest
 }

@@ -9,25 +9,25 @@ import (
 // A closing lenient run withdraws only the calls that a compensation may be about. For the others, such as a
 // notice that the function never awaits, the run only stops waiting, and they take effect.
 
-// partCalls parts the unanswered calls into those that a compensation may be about, and the others.
-func (m *machine) partCalls(calls []*runlog.Entry) (withdrawn, left []*runlog.Entry) {
+// partitionCalls parts the unanswered calls into those that a compensation may be about, and the others.
+func (m *machine) partitionCalls(calls []*runlog.Entry) (withdrawn, left []*runlog.Entry) {
 	if len(calls) == 0 || !m.mayCompensate() {
 		return nil, calls
 	}
 	undos := slices.DeleteFunc(slices.Clone(m.log.entries), func(e *runlog.Entry) bool { return e.Kind != runlog.Undo || e.Final })
-	ways := m.waysOn()
-	seesTheEnd := slices.ContainsFunc(ways, (*Run).hasSucceeded)
-	ways = append(ways, m.dryRun(nil, nil))
+	paths := m.predictPathsIfNotClosing()
+	seesTheEnd := slices.ContainsFunc(paths, (*Run).hasSucceeded)
+	paths = append(paths, m.dryRun(nil, nil))
 	for _, call := range calls {
 		followsUndo := slices.ContainsFunc(undos, func(undo *runlog.Entry) bool {
 			wasAddedAbove := undo.Skips >= call.Place
 			return undo.Place < call.Place || wasAddedAbove
 		})
-		isAwaited := slices.ContainsFunc(ways, func(r *Run) bool { return r.hasAwaited(call) })
+		isAwaited := slices.ContainsFunc(paths, func(r *Run) bool { return r.hasAwaited(call) })
 		// The Undo of a run that waits for this one comes before all of these calls. So in doubt they are withdrawn.
 		isSentAndForgotten := seesTheEnd && !call.Withdrawn
-		mayFollowAnothersUndo := m.turn.Calls.ServesAnother() && !isSentAndForgotten
-		if followsUndo || isAwaited || mayFollowAnothersUndo {
+		mayFollowCallersUndo := m.turn.Calls.ServesAnother() && !isSentAndForgotten
+		if followsUndo || isAwaited || mayFollowCallersUndo {
 			withdrawn = append(withdrawn, call)
 		} else {
 			left = append(left, call)
@@ -40,12 +40,12 @@ func (m *machine) partCalls(calls []*runlog.Entry) (withdrawn, left []*runlog.En
 	return withdrawn, left
 }
 
-// waysOn returns how the function would have gone on if the run were not closing.
-func (m *machine) waysOn() []*Run {
+// predictPathsIfNotClosing returns how the function would have gone on if the run were not closing.
+func (m *machine) predictPathsIfNotClosing() []*Run {
 	if m.functionHasFailed() {
-		return m.roam(m.run.culprit)
+		return m.predictPaths(m.run.failedStep)
 	}
-	return m.roam("")
+	return m.predictPaths("")
 }
 
 func (m *machine) functionHasFailed() bool { return m.run != nil && m.run.failure != nil }

@@ -7,7 +7,7 @@ import (
 
 // invented returns what a dry run gets in place of a result. s may be nil.
 func invented[T any](s *scout) (value T) {
-	if s != nil && s.fills {
+	if s != nil && s.usesNonZeroValues {
 		fill(reflect.ValueOf(&value).Elem(), 3)
 	}
 	return value
@@ -47,7 +47,7 @@ var errQuantity = errors.New("the dry run needs a result that it must not invent
 // stopAtQuantity ends the dry run of a wary scout before it gets an invented number or list. A loop that advances by such
 // a value would never end, and nothing can stop a function that only computes. s may be nil.
 func (s *scout) stopAtQuantity(r *Run, result reflect.Type) {
-	if s != nil && s.wary && hasQuantity(result) {
+	if s != nil && s.stopsAtUnknownQuantity && hasQuantity(result) {
 		r.abort(errQuantity)
 	}
 }

@@ -19,14 +19,14 @@ func (r *Run) guessChanged(name string) bool {
 		r.m.process.NewMarkers.Note(r.m.name)
 	}
 	switch {
-	case r.scout != nil && r.scout.denied == o.Entry:
+	case r.scout != nil && r.scout.markerForcedFalse == o.Entry:
 		return false
-	case r.scout != nil && r.scout.flipped == o.Entry:
+	case r.scout != nil && r.scout.markerFlipped == o.Entry:
 		return !isTrue(o.Entry)
 	case isNew:
-		r.decide(o.Entry)
+		r.decideMarker(o.Entry)
 	case o.Missed && !r.dry:
-		r.revise(o.Entry)
+		r.reviseMarker(o.Entry)
 	}
 	return isTrue(o.Entry)
 }
@@ -59,26 +59,26 @@ func (s *markerSet) has(name string) bool {
 	return s.names[name]
 }
 
-// decide gives a new marker its answer. One that is true needs no [runlog.Entry.After], since its branch follows it.
-func (r *Run) decide(marker *runlog.Entry) {
+// decideMarker gives a new marker its answer. One that is true needs no [runlog.Entry.After], since its branch follows it.
+func (r *Run) decideMarker(marker *runlog.Entry) {
 	from, passed := r.oldBranchFrom(marker)
 	if passed {
 		marker.After = r.lastStepBefore(from)
 	}
 	marker.Value = strconv.AppendBool(nil, !passed)
-	marker.OtherWay = r.m.otherWay(marker)
+	marker.OtherWay = r.m.otherBranchSteps(marker)
 	r.m.log.succeed(marker, marker.Value)
 }
 
-// maxOtherWay is how many steps a marker notes. The first would do, if the same deployment could not have added it.
-const maxOtherWay = 8
+// maxOtherBranchSteps is how many steps a marker notes. The first would do, if the same deployment could not have added it.
+const maxOtherBranchSteps = 8
 
-// otherWay returns the names of the steps that a run would have come to if a marker had the other answer. If that
+// otherBranchSteps returns the names of the steps that a run would have come to if a marker had the other answer. If that
 // branch has steps of its own, the list ends with the step at which the branches meet.
 //
 // It returns nil if the dry run has to stop before that. A part of the list could let old code pass for new, while
 // without one the run only waits.
-func (m *machine) otherWay(marker *runlog.Entry) []string {
+func (m *machine) otherBranchSteps(marker *runlog.Entry) []string {
 	other, isWhole := m.stepsAhead(marker)
 	taken, _ := m.stepsAhead(nil)
 	for i, name := range slices.Backward(other) {
@@ -92,15 +92,15 @@ func (m *machine) otherWay(marker *runlog.Entry) []string {
 	if !isWhole {
 		return nil
 	}
-	return other[:min(len(other), maxOtherWay)]
+	return other[:min(len(other), maxOtherBranchSteps)]
 }
 
 // stepsAhead returns the unnumbered names of the steps beyond the journal that a scout comes to, each once. Every
 // run with a marker comes here, so the scout is wary. flipped may be nil.
 func (m *machine) stepsAhead(flipped *runlog.Entry) (names []string, isWhole bool) {
-	s := &scout{flipped: flipped, roams: true, wary: true}
+	s := &scout{markerFlipped: flipped, runsToEnd: true, stopsAtUnknownQuantity: true}
 	dry := m.dryRun(nil, s)
-	for _, step := range s.passed {
+	for _, step := range s.newSteps {
 		if name := runlog.BaseName(step); !slices.Contains(names, name) {
 			names = append(names, name)
 		}
@@ -111,7 +111,7 @@ func (m *machine) stepsAhead(flipped *runlog.Entry) (names []string, isWhole boo
 // oldBranchFrom reports whether the run may have gone past the place of a new marker, and the first place that
 // may belong to the old branch. The run has gone past if it is at its end, or has steps that the function has not come to,
 // and that are not known to have been removed from the code.
-func (r *Run) oldBranchFrom(marker *runlog.Entry) (place int, passed bool) {
+func (r *Run) oldBranchFrom(marker *runlog.Entry) (index int, passed bool) {
 	if r.lastUnreached() > 0 {
 		ahead := r.m.explore(marker).declared
 		for _, e := range r.m.log.entries[:r.lastUnreached()+1] {
@@ -135,31 +135,31 @@ func (r *Run) hasLeftBehind(e *runlog.Entry) bool {
 }
 
 // lastStepBefore returns the highest place below a limit that the function has come to, or 0.
-func (r *Run) lastStepBefore(limit int) (place int) {
+func (r *Run) lastStepBefore(limit int) (index int) {
 	for _, o := range r.trail {
 		if isStep(o.Entry) && o.Place < limit {
-			place = max(place, o.Place)
+			index = max(index, o.Place)
 		}
 	}
-	return place
+	return index
 }
 
-// lacks reports whether nothing shows that the code has a marker. Its steps do not tell whether the function has
+// lacksMarker reports whether nothing shows that the code has a marker. Its steps do not tell whether the function has
 // come to the marker's place, since the steps around it may be as new as the marker.
-func (r *Run) lacks(marker *runlog.Entry) bool {
+func (r *Run) lacksMarker(marker *runlog.Entry) bool {
 	if r.declared[marker.Name] != nil {
 		return false
 	}
 	// A build that has stored the marker and now goes another way has switched it off.
-	if !r.m.isOwn(marker) && r.m.seenMarkers.has(marker.Name) {
+	if !r.m.isFromThisBuild(marker) && r.m.seenMarkers.has(marker.Name) {
 		return false
 	}
-	return !r.mayComeTo(marker) && !r.mayStandAbove(marker)
+	return !r.mayReach(marker) && !r.mayBeAboveMarker(marker)
 }
 
-// mayStandAbove reports whether the function seems to stand at an added step, which no invented result gets past.
+// mayBeAboveMarker reports whether the function seems to stand at an added step, which no invented result gets past.
 // It has yet to come to the last step before the marker. Code with only the other branch would be on its way into that.
-func (r *Run) mayStandAbove(marker *runlog.Entry) bool {
+func (r *Run) mayBeAboveMarker(marker *runlog.Entry) bool {
 	after, known := r.m.branchAfter(marker)
 	if !known || len(marker.OtherWay) == 0 {
 		return false
@@ -170,12 +170,12 @@ func (r *Run) mayStandAbove(marker *runlog.Entry) bool {
 			last = e
 		}
 	}
-	if last == nil || r.declared[last.Name] != nil || r.mayComeTo(last) {
+	if last == nil || r.declared[last.Name] != nil || r.mayReach(last) {
 		return false
 	}
-	isOfOtherWay := func(name string) bool { return slices.Contains(marker.OtherWay, runlog.BaseName(name)) }
-	return !slices.ContainsFunc(r.m.roam(""), func(way *Run) bool {
-		return slices.ContainsFunc(way.scout.passed, isOfOtherWay) || slices.ContainsFunc(slices.Collect(maps.Keys(way.declared)), isOfOtherWay)
+	isInOtherBranch := func(name string) bool { return slices.Contains(marker.OtherWay, runlog.BaseName(name)) }
+	return !slices.ContainsFunc(r.m.predictPaths(""), func(predicted *Run) bool {
+		return slices.ContainsFunc(predicted.scout.newSteps, isInOtherBranch) || slices.ContainsFunc(slices.Collect(maps.Keys(predicted.declared)), isInOtherBranch)
 	})
 }
 
@@ -202,34 +202,34 @@ func (r *Run) skippedStepAfter(marker *runlog.Entry) *runlog.Entry {
 	if next == nil || r.declared[next.Name] != nil {
 		return nil
 	}
-	if r.lacks(marker) {
-		if r.standsAt(marker) {
+	if r.lacksMarker(marker) {
+		if r.isAtMarker(marker) {
 			return next
 		}
 		return nil
 	}
-	if r.standsAt(marker) && !r.mayComeTo(next) && r.asksLate(marker) {
+	if r.isAtMarker(marker) && !r.mayReach(next) && r.reachesMarkerLate(marker) {
 		return next
 	}
 	return nil
 }
 
-// standsAt reports whether the function has come to the last step before a marker that this code has.
-func (r *Run) standsAt(marker *runlog.Entry) bool {
+// isAtMarker reports whether the function has come to the last step before a marker that this code has.
+func (r *Run) isAtMarker(marker *runlog.Entry) bool {
 	for e := r.m.log.neighbour(marker, -1); e != nil; e = r.m.log.neighbour(e, -1) {
 		if r.declared[e.Name] != nil {
 			return true
 		}
-		if r.mayComeTo(e) {
+		if r.mayReach(e) {
 			return false
 		}
 	}
 	return true
 }
 
-// asksLate reports whether the code comes to a marker only after a step that followed the marker in the journal.
-func (r *Run) asksLate(marker *runlog.Entry) bool {
-	ahead := r.lookAhead()
+// reachesMarkerLate reports whether the code comes to a marker only after a step that followed the marker in the journal.
+func (r *Run) reachesMarkerLate(marker *runlog.Entry) bool {
+	ahead := r.reachable()
 	asked := ahead[marker.Name]
 	if asked == nil {
 		return false
@@ -251,11 +251,11 @@ func (r *Run) checkBranches() {
 	}
 	for _, marker := range r.m.log.markers {
 		after, known := r.m.branchAfter(marker)
-		if !known || after >= r.lastUnreached() || !r.lacks(marker) {
+		if !known || after >= r.lastUnreached() || !r.lacksMarker(marker) {
 			continue
 		}
 		for _, e := range r.m.log.entries[after+1 : r.lastUnreached()+1] {
-			if isStep(e) && r.declared[e.Name] == nil && !r.mayComeTo(e) {
+			if isStep(e) && r.declared[e.Name] == nil && !r.mayReach(e) {
 				r.abort(fmt.Errorf("%w: it has the marker %q and the %s %q, and this code comes to neither; if the step was removed, keep the call of Run.Changed, and if a step was added above the marker, give it a marker of its own", record.ErrOtherCode, marker.Name, e.Kind, e.Name))
 			}
 		}
@@ -263,36 +263,36 @@ func (r *Run) checkBranches() {
 }
 
 // branchAfter returns the place beyond which steps may be of the branch that a marker has chosen.
-func (m *machine) branchAfter(marker *runlog.Entry) (place int, known bool) {
+func (m *machine) branchAfter(marker *runlog.Entry) (index int, known bool) {
 	if isTrue(marker) {
 		return marker.Place, true
 	}
 	// A marker that is false was added after the steps of the old branch.
-	place = min(max(marker.After, 0), marker.Place)
-	if place == marker.Place-1 && m.log.entries[place].Skips > 0 {
+	index = min(max(marker.After, 0), marker.Place)
+	if index == marker.Place-1 && m.log.entries[index].Skips > 0 {
 		// Release 0.4 named the step before the marker, even if that too was added after the old branch.
-		place = 0
+		index = 0
 	}
-	return place, m.knowsOrder(marker)
+	return index, m.knowsOrder(marker)
 }
 
-// missMarkers notes that code without a marker adds to the journal. It is older than the marker, or has
+// noteMissedMarkers notes that code without a marker adds to the journal. It is older than the marker, or has
 // kept only the new branch. Code with both branches can tell which.
-func (r *Run) missMarkers() {
+func (r *Run) noteMissedMarkers() {
 	for _, marker := range r.m.log.markers {
-		if isTrue(marker) && !marker.Missed && r.lacks(marker) {
-			r.m.log.miss(marker)
+		if isTrue(marker) && !marker.Missed && r.lacksMarker(marker) {
+			r.m.log.markMissed(marker)
 		}
 	}
 }
 
-func (l *journal) miss(marker *runlog.Entry) {
+func (l *journal) markMissed(marker *runlog.Entry) {
 	marker.Missed = true
 	l.touch(marker)
 }
 
-// revise makes a marker false if the journal fits the old branch better.
-func (r *Run) revise(marker *runlog.Entry) {
+// reviseMarker makes a marker false if the journal fits the old branch better.
+func (r *Run) reviseMarker(marker *runlog.Entry) {
 	yes, no := r.m.exploreFurthest(nil), r.m.exploreFurthest(marker)
 	more := len(no.declared) - len(yes.declared)
 	// Release 0.3 may have had the marker. Then a step that the journal lacks was added to the new branch since.

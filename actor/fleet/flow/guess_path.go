@@ -16,8 +16,8 @@ import (
 // site identifies a place in the code, with the calls that lead to it.
 type site uint64
 
-// keyed is the name of a site that has used several. Its names come from data, and so tell the steps apart.
-const keyed = "\x00"
+// manyNames is the name of a site that has used several. Its names come from data, and so tell the steps apart.
+const manyNames = "\x00"
 
 func callSite(callers []uintptr) (s site) {
 	for _, pc := range callers {
@@ -45,9 +45,9 @@ func (m *machine) preceded(a, b *runlog.Entry) bool {
 // isLandmark reports whether an operation shows where others stand. An Undo may stand on either side of its step.
 func isLandmark(o *operation) bool { return isStep(o.Entry) && o.Kind != runlog.Undo }
 
-// place returns the position of the next operation, or parks the run if its name has changed its place
+// checkPosition returns the position of the next operation, or parks the run if its name has changed its place
 // among the others. e is nil if the operation is new.
-func (r *Run) place(u use, e *runlog.Entry, stack *callStack) position {
+func (r *Run) checkPosition(u use, e *runlog.Entry, stack *callStack) position {
 	p := position{index: len(r.trail)}
 	if r.dry && !r.scout.foresees() || u.kind == runlog.Change {
 		return p
@@ -62,7 +62,7 @@ func (r *Run) place(u use, e *runlog.Entry, stack *callStack) position {
 	if name, found := r.sites[p.site]; !found {
 		r.sites[p.site] = u.name
 	} else if name != u.name {
-		r.sites[p.site] = keyed
+		r.sites[p.site] = manyNames
 	}
 	if r.disordered {
 		p.reordered = r.checkGap(u, e, p.site)
@@ -87,12 +87,12 @@ func (r *Run) checkGap(u use, e *runlog.Entry, at site) (reordered bool) {
 	}
 	crossed := gap[i].Entry
 	// One build cannot have reordered its own loop.
-	crossesLastUse := m.preceded(crossed, before.Entry) && m.isOwn(before.Entry)
-	crossesThisUse := m.preceded(e, crossed) && m.isOwn(e)
-	ownDisorder := m.isOwn(crossed) && (crossesLastUse || crossesThisUse)
+	crossesLastUse := m.preceded(crossed, before.Entry) && m.isFromThisBuild(before.Entry)
+	crossesThisUse := m.preceded(e, crossed) && m.isFromThisBuild(e)
+	ownDisorder := m.isFromThisBuild(crossed) && (crossesLastUse || crossesThisUse)
 	switch {
-	case r.sites[at] == keyed || r.sites[before.site] == keyed:
-		if e != nil || r.mayBeginRound() {
+	case r.sites[at] == manyNames || r.sites[before.site] == manyNames:
+		if e != nil || r.mayBeginIteration() {
 			return false
 		}
 	case ownDisorder:
@@ -120,9 +120,9 @@ func (r *Run) keepsGap(before *operation, e *runlog.Entry) bool {
 	})
 }
 
-// mayBeginRound reports whether a new use of a name may belong to a later round of a loop: the function is
+// mayBeginIteration reports whether a new use of a name may belong to a later round of a loop: the function is
 // at the end of the journal, or another name has begun that round.
-func (r *Run) mayBeginRound() bool {
+func (r *Run) mayBeginIteration() bool {
 	if r.lastUnreached() < r.furthest {
 		return true
 	}
@@ -142,7 +142,7 @@ func (r *Run) checkLastUse(u use, e *runlog.Entry, at site) {
 	if e == nil || e.Place == r.furthest || !hasLaterUse {
 		return
 	}
-	if r.sites[at] == keyed || r.lookAhead()[next.Name] != nil {
+	if r.sites[at] == manyNames || r.reachable()[next.Name] != nil {
 		return
 	}
 	for _, x := range r.trail {

@@ -10,23 +10,23 @@ import (
 // What a run does about a call can depend on what its function is going to do. This file finds that out as far as dry
 // runs can: they go on to the function's end with invented results, so they see some of its ways and may miss others.
 
-// roam returns two such dry runs, in which all that is to come succeeds: one with zero values, and one with others.
+// predictPaths returns two such dry runs, in which all that is to come succeeds: one with zero values, and one with others.
 // They also overlook the failure of the entry named spared, unless that is "".
-func (m *machine) roam(spared string) []*Run {
+func (m *machine) predictPaths(ignoredFailure string) []*Run {
 	return []*Run{
-		m.dryRun(nil, &scout{roams: true, spared: spared}),
-		m.dryRun(nil, &scout{roams: true, spared: spared, fills: true}),
+		m.dryRun(nil, &scout{runsToEnd: true, ignoredFailure: ignoredFailure}),
+		m.dryRun(nil, &scout{runsToEnd: true, ignoredFailure: ignoredFailure, usesNonZeroValues: true}),
 	}
 }
 
-// roamAfterFailure returns a dry run in which the open steps fail for good.
-func (m *machine) roamAfterFailure() *Run {
-	return m.dryRun(nil, &scout{roams: true, fails: true, fills: true})
+// predictPathAfterFailure returns a dry run in which the open steps fail for good.
+func (m *machine) predictPathAfterFailure() *Run {
+	return m.dryRun(nil, &scout{runsToEnd: true, failsOpenSteps: true, usesNonZeroValues: true})
 }
 
 // inventedFailure returns the error that the function gets for an operation, or nil. s may be nil.
 func (s *scout) inventedFailure(o *operation) error {
-	if s == nil || !s.fails || o.Kind != runlog.Step || !o.Open() {
+	if s == nil || !s.failsOpenSteps || o.Kind != runlog.Step || !o.Open() {
 		return nil
 	}
 	last := o.Error
@@ -37,12 +37,12 @@ func (s *scout) inventedFailure(o *operation) error {
 }
 
 // inventedWinner returns the index that the function gets from a [First] whose outcome it skips. s may be nil.
-func (s *scout) inventedWinner(race *operation, rivals int) (index int, invents bool) {
-	if s == nil || !s.roams || !s.skips(race) {
+func (s *scout) inventedWinner(race *operation, candidates int) (index int, invents bool) {
+	if s == nil || !s.runsToEnd || !s.skips(race) {
 		return 0, false
 	}
-	if s.fills {
-		return rivals - 1, true
+	if s.usesNonZeroValues {
+		return candidates - 1, true
 	}
 	return 0, true
 }

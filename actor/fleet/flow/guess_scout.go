@@ -9,23 +9,23 @@ import (
 // scout is the state of a dry run that finds out which entries the code can come to. Where a replay would
 // wait or execute a step, it goes on with a zero value. That may lead it astray, so it can miss entries.
 type scout struct {
-	denied *runlog.Entry   // a marker that it takes for false, or nil
-	fills  bool            // it invents other values than zero, also for the steps that were added behind the run
-	added  int             // operations that the journal lacks, before the last that it has
-	inputs map[string]bool // the digests of children, if it collects those
+	markerForcedFalse *runlog.Entry   // a marker that it takes for false, or nil
+	usesNonZeroValues bool            // it invents other values than zero, also for the steps that were added behind the run
+	added             int             // operations that the journal lacks, before the last that it has
+	inputs            map[string]bool // the digests of children, if it collects those
 
 	// See guess_roam.go.
-	roams  bool   // it goes on to the function's end
-	fails  bool   // the open steps fail
-	spared string // the name of an entry whose failure it overlooks
+	runsToEnd      bool   // it goes on to the function's end
+	failsOpenSteps bool   // the open steps fail
+	ignoredFailure string // the name of an entry whose failure it overlooks
 
-	flipped *runlog.Entry // a marker to which it gives the other answer, or nil
-	wary    bool          // it stops where it would have to invent a quantity
+	markerFlipped          *runlog.Entry // a marker to which it gives the other answer, or nil
+	stopsAtUnknownQuantity bool          // it stops where it would have to invent a quantity
 
 	// For Check.
-	passed []string // the steps that the journal lacks
-	behind int      // how many of those came before the last entry that it has
-	misfit error    // a stored entry that the code cannot read, whatever has led to it
+	newSteps       []string // the steps that the journal lacks
+	newStepsBehind int      // how many of those came before the last entry that it has
+	misfit         error    // a stored entry that the code cannot read, whatever has led to it
 
 	received map[string]int // how many unread messages of each name it has passed, if it foresees
 }
@@ -33,42 +33,44 @@ type scout struct {
 // collects reports whether it goes on beyond the journal, to see the inputs of children. s may be nil.
 func (s *scout) collects() bool { return s != nil && s.inputs != nil }
 
-func (m *machine) explore(denied *runlog.Entry) *Run { return m.dryRun(nil, &scout{denied: denied}) }
+func (m *machine) explore(forcedFalse *runlog.Entry) *Run {
+	return m.dryRun(nil, &scout{markerForcedFalse: forcedFalse})
+}
 
 // exploreFurthest is explore by the scout that comes to more entries.
-func (m *machine) exploreFurthest(denied *runlog.Entry) *Run {
-	plain := m.explore(denied)
+func (m *machine) exploreFurthest(forcedFalse *runlog.Entry) *Run {
+	plain := m.explore(forcedFalse)
 	if len(plain.declared) == len(m.log.named) {
 		return plain
 	}
-	filled := m.dryRun(nil, &scout{denied: denied, fills: true})
+	filled := m.dryRun(nil, &scout{markerForcedFalse: forcedFalse, usesNonZeroValues: true})
 	if len(filled.declared) > len(plain.declared) {
 		return filled
 	}
 	return plain
 }
 
-// mayComeTo reports whether a scout comes to an entry, with zero values or with others.
-func (r *Run) mayComeTo(e *runlog.Entry) bool {
-	if r.lookAhead()[e.Name] != nil {
+// mayReach reports whether a scout comes to an entry, with zero values or with others.
+func (r *Run) mayReach(e *runlog.Entry) bool {
+	if r.reachable()[e.Name] != nil {
 		return true
 	}
 	if r.aheadFilled == nil {
-		r.aheadFilled = r.m.dryRun(nil, &scout{fills: true}).declared
+		r.aheadFilled = r.m.dryRun(nil, &scout{usesNonZeroValues: true}).declared
 	}
 	return r.aheadFilled[e.Name] != nil
 }
 
-// lookAhead returns the operations that a scout comes to, by name.
-func (r *Run) lookAhead() map[string]*operation {
+// reachable returns the operations that a scout comes to, by name.
+func (r *Run) reachable() map[string]*operation {
 	if r.ahead == nil {
 		r.ahead = r.m.explore(nil).declared
 	}
 	return r.ahead
 }
 
-// lookAtInputs returns the dry run of a scout that collects.
-func (r *Run) lookAtInputs() *Run {
+// collectInputs returns the dry run of a scout that collects.
+func (r *Run) collectInputs() *Run {
 	if r.collector == nil {
 		r.collector = r.m.dryRun(nil, &scout{inputs: make(map[string]bool)})
 	}
@@ -87,26 +89,26 @@ func (s *scout) skips(o *operation) bool {
 	}
 	addedBehind := o.Skips > 0 && o.run.lastUnreached() >= o.Skips
 	if o.State == runlog.Done {
-		return s.fills && addedBehind && o.Kind != runlog.First
+		return s.usesNonZeroValues && addedBehind && o.Kind != runlog.First
 	}
-	return o.Open() || o.isDetached || addedBehind || o.Name == s.spared
+	return o.Open() || o.isDetached || addedBehind || o.Name == s.ignoredFailure
 }
 
-// pass is called for each operation that the journal lacks. s may be nil.
-func (s *scout) pass(kind runlog.Kind, name string) {
+// noteNewStep is called for each operation that the journal lacks. s may be nil.
+func (s *scout) noteNewStep(kind runlog.Kind, name string) {
 	if s != nil && kind != runlog.Undo && kind != runlog.Change {
-		s.passed = append(s.passed, name)
+		s.newSteps = append(s.newSteps, name)
 	}
 }
 
 var errExplored = errors.New("the scout has come to all entries")
 
-// note is called for each entry that the function comes to. s may be nil.
-func (s *scout) note(r *Run) {
-	if s == nil || s.collects() || s.roams {
+// noteReached is called for each entry that the function comes to. s may be nil.
+func (s *scout) noteReached(r *Run) {
+	if s == nil || s.collects() || s.runsToEnd {
 		return
 	}
-	s.added, s.behind = r.unknown, len(s.passed)
+	s.added, s.newStepsBehind = r.unknown, len(s.newSteps)
 	if len(r.declared) == len(r.m.log.named) {
 		r.abort(errExplored)
 	}

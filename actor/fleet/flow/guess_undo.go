@@ -77,29 +77,29 @@ func (m *machine) recoverUndos() bool {
 		return false
 	}
 	why := "the code did not register it again"
-	if r.culprit != "" {
-		why += fmt.Sprintf(" and returned after the error of %q; restore the Undo, or put what was added before it under Run.Changed", r.culprit)
+	if r.failedStep != "" {
+		why += fmt.Sprintf(" and returned after the error of %q; restore the Undo, or put what was added before it under Run.Changed", r.failedStep)
 	}
-	m.parking = fleet.Permanent(fmt.Errorf("step %q: the run has to be compensated, but %s", missing[0].Name, why))
+	m.parkErr = fleet.Permanent(fmt.Errorf("step %q: the run has to be compensated, but %s", missing[0].Name, why))
 	return false
 }
 
 // reopen lets the steps that are in the way of an Undo run again, and reports whether there are any:
 // cancelled ones at once, and failed ones when an operator says so.
-func (m *machine) reopen(obstacles []*operation, undo *runlog.Entry) (reopened bool) {
-	for _, o := range obstacles {
+func (m *machine) reopen(blockers []*operation, undo *runlog.Entry) (reopened bool) {
+	for _, o := range blockers {
 		if !m.run.mayRepeat(o.Name) {
 			continue
 		}
 		failed := o.State == runlog.Failed
-		m.log.forgive(o.Entry)
+		m.log.resetAttempts(o.Entry)
 		if failed {
 			m.log.set(o.Entry, runlog.Parked)
-			m.parking = fleet.Permanent(fmt.Errorf("step %q was added before %q, which may need its result: %s", o.Name, undo.Name, o.Error.Text))
+			m.parkErr = fleet.Permanent(fmt.Errorf("step %q was added before %q, which may need its result: %s", o.Name, undo.Name, o.Error.Text))
 		}
 		reopened, m.unsaved = true, true
 	}
-	if reopened && m.parking == nil {
+	if reopened && m.parkErr == nil {
 		m.run = nil
 	}
 	return reopened

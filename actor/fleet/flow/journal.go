@@ -132,8 +132,8 @@ func (l *journal) fail(e *runlog.Entry, err *runlog.Error) {
 	l.end(e, runlog.Failed)
 }
 
-// settle notes that nothing has to wait any longer for a call whose future was cancelled.
-func (l *journal) settle(call *runlog.Entry) {
+// markCallSettled notes that nothing has to wait any longer for a call whose future was cancelled.
+func (l *journal) markCallSettled(call *runlog.Entry) {
 	call.Settled = true
 	delete(l.calls, call.Event)
 	l.touch(call)
@@ -144,8 +144,8 @@ func (l *journal) nextOrder() int {
 	return l.order
 }
 
-// forgive gives a step all its attempts again.
-func (l *journal) forgive(e *runlog.Entry) {
+// resetAttempts gives a step all its attempts again.
+func (l *journal) resetAttempts(e *runlog.Entry) {
 	e.Forgiven, e.Due, e.Ended = e.Attempts, 0, 0
 	l.set(e, runlog.Waiting)
 }

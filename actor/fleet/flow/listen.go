@@ -27,17 +27,17 @@ func isEvent(e *runlog.Entry) bool {
 	return e.Kind == runlog.Receive || e.Kind == runlog.Answer || isRequest(e)
 }
 
-// mostAwaited is how many children [runlog.Header.Awaits] may list.
-const mostAwaited = 16
+// maxAwaited is how many children [runlog.Header.Awaits] may list.
+const maxAwaited = 16
 
 // awaitedChildren returns [runlog.Header.Awaits].
 func (m *machine) awaitedChildren() (ids []string) {
 	if m.isClosing() {
-		return m.closingChildren(mostAwaited)
+		return m.closingChildren(maxAwaited)
 	}
 	for _, o := range m.run.awaited.choices() {
 		isOpenChild := o.Child != "" && o.Kind == runlog.Child && o.Open()
-		if !isOpenChild || len(ids) == mostAwaited {
+		if !isOpenChild || len(ids) == maxAwaited {
 			return nil
 		}
 		ids = append(ids, o.Child)
@@ -45,14 +45,14 @@ func (m *machine) awaitedChildren() (ids []string) {
 	return ids
 }
 
-// attend takes events and decides calls, and reports whether the function's wait may be over. It reports false after it has
+// takeEventsAndCalls takes events and decides calls, and reports whether the function's wait may be over. It reports false after it has
 // accepted a call, since the function has gone on then, and the run has to store that first.
-func (m *machine) attend() (news bool, err error) {
-	if m.parking != nil || m.answering {
+func (m *machine) takeEventsAndCalls() (progressed bool, err error) {
+	if m.parkErr != nil || m.answering {
 		return false, nil
 	}
 	if !m.isBusy() {
-		if err := m.recallHeld(); err != nil {
+		if err := m.recallDeferredQuestions(); err != nil {
 			return false, err
 		}
 	}
@@ -60,48 +60,48 @@ func (m *machine) attend() (news bool, err error) {
 		if err := m.recallMistaken(answer); err != nil {
 			return false, err
 		}
-		news, err := m.decideCalls()
-		if news || err != nil {
-			return news, err
+		progressed, err := m.decideCalls()
+		if progressed || err != nil {
+			return progressed, err
 		}
 		if m.answering || !m.hasOpenSteps() { // Without open steps this turn ends, and each call gets a turn of its own.
 			return false, nil
 		}
 	}
 	// A message may be all that keeps the function from an answer, so calls are rejected only after a look for messages.
-	if news, err = m.listen(); news || err != nil {
-		m.noteOutrun()
-		return news, err
+	if progressed, err = m.takeLaterEvents(); progressed || err != nil {
+		m.markOwnCallOvertaken()
+		return progressed, err
 	}
-	news, err = m.decideCalls()
-	m.noteOutrun()
-	return news, err
+	progressed, err = m.decideCalls()
+	m.markOwnCallOvertaken()
+	return progressed, err
 }
 
-// listen takes the events that wait behind the turn's own, and reports whether the function's wait may be
+// takeLaterEvents takes the events that wait behind the turn's own, and reports whether the function's wait may be
 // over. A step or a deadline wins against an event only when none can have been stored before it.
-func (m *machine) listen() (news bool, err error) {
-	if m.parking != nil || !m.run.awaited.awaitsEvents() {
+func (m *machine) takeLaterEvents() (progressed bool, err error) {
+	if m.parkErr != nil || !m.run.awaited.awaitsEvents() {
 		return false, nil
 	}
-	now, busy, look := time.Now().UnixMicro(), len(m.executing) > 0, turn.Glance
+	now, busy, mode := time.Now().UnixMicro(), len(m.executing) > 0, turn.Glance
 	_, first, _ := m.firstChoice(m.run.awaited)
 	hasEnded := first.by == byEnd || first.by == byDeadline && first.at <= now
 	switch {
 	case busy && hasEnded:
-		look, now = turn.Search, max(now, first.at)
+		mode, now = turn.Search, max(now, first.at)
 	case first.by == byEnd: // behind a backlog the run's timer does that, as for deadlines
-		look, now = turn.Ask, max(now, first.at)
+		mode, now = turn.Ask, max(now, first.at)
 	case !busy && len(m.run.queue) == 0:
 		return false, nil
 	}
-	events, all, err := m.turn.Inbox.Later(look)
+	events, all, err := m.turn.Inbox.Later(mode)
 	if err != nil {
 		return false, err
 	}
 	err = m.take(events)
 	if all {
-		m.heard = max(m.heard, now)
+		m.deliveredUpTo = max(m.deliveredUpTo, now)
 	}
 	return all || len(events) > 0, err
 }
@@ -112,7 +112,7 @@ func (m *machine) take(events []turn.Event) error {
 		var err error
 		switch e.Cause {
 		case turn.Asked:
-			if !m.isHolding(e) && m.takeCall(e) {
+			if !m.isAlreadyTaken(e) && m.takeCall(e) {
 				continue
 			}
 		case turn.Messaged:

@@ -71,23 +71,23 @@ type machine struct {
 
 // turnState is what a machine forgets between turns.
 type turnState struct {
-	turn  turn.Turn
-	ctx   context.Context
-	event string    // the id of the turn's event
-	due   time.Time // when that event fell due, if it was delayed
-	began time.Time
-	since time.Time // when the turn's first step started
-	// heard is the time up to which all events of the run are known to have been delivered, or 0.
-	heard    int64
-	unsaved  bool            // the outcome of an attempt, the start of a child, a cancellation or a taken event is not stored yet
-	commitBy int64           // when steps that share a commit have to be stored, or 0 if none waits for that
-	crowded  map[string]bool // the names of messages that the turn has refused for lack of room
-	returned bool            // a message was put back into the inbox; the run must not end before that message is parked
-	parking  error           // why the run is parked when its executing steps have ended
-	alarm    *time.Timer     // shared by all waits of the turn, or nil
+	turn        turn.Turn
+	ctx         context.Context
+	eventID     string    // the id of the turn's event
+	eventDue    time.Time // when that event fell due, if it was delayed
+	began       time.Time
+	firstStepAt time.Time // when the turn's first step started
+	// deliveredUpTo is the time up to which all events of the run are known to have been delivered, or 0.
+	deliveredUpTo      int64
+	unsaved            bool            // the outcome of an attempt, the start of a child, a cancellation or a taken event is not stored yet
+	commitBy           int64           // when steps that share a commit have to be stored, or 0 if none waits for that
+	refusedForRoom     map[string]bool // the names of messages that the turn has refused for lack of room
+	hasReturnedMessage bool            // a message was put back into the inbox; the run must not end before that message is parked
+	parkErr            error           // why the run is parked when its executing steps have ended
+	alarm              *time.Timer     // shared by all waits of the turn, or nil
 
 	wasParked  bool  // the run was parked until this turn's request to cancel came
-	failedSave error // of a commit from within the function, which ends the turn
+	saveErr    error // of a commit from within the function, which ends the turn
 	spareScope scope // for the next attempt, or zero; it ends with ctx
 	questions
 }
@@ -101,7 +101,7 @@ func (w *workflow) takeTurn(ctx context.Context, t turn.Turn, e turn.Event) erro
 			return err
 		}
 	}
-	m.header.Stamp, m.header.Awaits, m.turnState = "", nil, turnState{turn: t, ctx: ctx, event: e.Event.ID, due: e.At, began: time.Now()}
+	m.header.Stamp, m.header.Awaits, m.turnState = "", nil, turnState{turn: t, ctx: ctx, eventID: e.Event.ID, eventDue: e.At, began: time.Now()}
 	kept := false
 	defer func() {
 		if !kept {
@@ -114,7 +114,7 @@ func (w *workflow) takeTurn(ctx context.Context, t turn.Turn, e turn.Event) erro
 	}
 	if err := m.drive(); err != nil {
 		if errors.Is(err, store.ErrConflict) || len(m.executing) > 0 && !fault.IsUnreachable(err) {
-			m.windDown(err)
+			m.saveOutcomesAfterFailedCommit(err)
 		}
 		return err
 	}
@@ -143,12 +143,12 @@ func (w *workflow) load(t turn.Turn, e turn.Event) (*machine, error) {
 		m.header.Start = e.Event.ID
 		m.log.begin(input, "")
 	}
-	m.claim()
+	m.claimForThisBuild()
 	m.keyPrefix = runlog.KeyPrefix(e.DefinitionID, m.id, m.header.Start)
 	for _, entry := range entries {
 		// A parked run gets no turn until an operator says so. So this turn means that the step is to be tried afresh.
 		if entry.State == runlog.Parked {
-			m.log.forgive(entry)
+			m.log.resetAttempts(entry)
 		}
 	}
 	return m, nil
@@ -172,7 +172,7 @@ func refuse(why error) error { return fleet.Permanent(fmt.Errorf("%w: %w", recor
 // deliver applies the turn's event to the journal. After a crash the same event comes again, and must then change
 // nothing.
 func (m *machine) deliver(e turn.Event) error {
-	if err := m.goOnWithChildren(); err != nil {
+	if err := m.continueAfterReopen(); err != nil {
 		return err
 	}
 	ends, err := m.turn.Children.EndedChildren(len(m.log.children))
@@ -189,16 +189,16 @@ func (m *machine) deliver(e turn.Event) error {
 		if err := m.takeMessage(e); err != nil {
 			return err
 		}
-		m.header.Holding = cmp.Or(m.header.Holding, m.event)
+		m.header.Holding = cmp.Or(m.header.Holding, m.eventID)
 	case turn.Asked:
-		if !m.isHolding(e) && !m.takeCall(e) {
-			m.header.Holding = cmp.Or(m.header.Holding, m.event)
+		if !m.isAlreadyTaken(e) && !m.takeCall(e) {
+			m.header.Holding = cmp.Or(m.header.Holding, m.eventID)
 		}
 	case turn.Replied:
 		m.takeReply(e)
 	case turn.Woken:
-		m.heard = e.At.UnixMicro()
-		return m.lookForReplies(false)
+		m.deliveredUpTo = e.At.UnixMicro()
+		return m.pollReplies(false)
 	case turn.Cancelled:
 		m.wasParked = e.Parked
 		m.header.CancelledTwice = m.header.CancelledTwice || e.Parked && m.header.Cancelled
@@ -210,7 +210,7 @@ func (m *machine) deliver(e turn.Event) error {
 				m.log.set(entry, runlog.Waiting)
 			}
 		}
-		return m.lookForReplies(true)
+		return m.pollReplies(true)
 	case turn.Retried:
 		if step := m.log.named[m.header.RetryFrom]; step != nil {
 			if err := m.retry(step); err != nil {
@@ -222,16 +222,16 @@ func (m *machine) deliver(e turn.Event) error {
 	return nil
 }
 
-// isHolding reports whether a turn that was cut short has taken an event in, although the journal does not show that.
-func (m *machine) isHolding(e turn.Event) bool {
+// isAlreadyTaken reports whether a turn that was cut short has taken an event in, although the journal does not show that.
+func (m *machine) isAlreadyTaken(e turn.Event) bool {
 	return e.Event.ID == m.header.Holding && m.log.arrived[[2]string{e.Event.Kind, e.Event.ID}] == nil
 }
 
 func (m *machine) takeMessage(e turn.Event) error {
-	if m.isHolding(e) {
+	if m.isAlreadyTaken(e) {
 		return nil
 	}
-	return m.keepMessage(e)
+	return m.addMessage(e)
 }
 
 // runsCode reports whether an entry calls a function of the application: a step or a compensation. It is false for the
@@ -256,18 +256,18 @@ func (m *machine) drive() error {
 			}
 			return cmp.Or(m.saveOutcomes(), context.Cause(m.ctx))
 		}
-		if m.parking == nil {
+		if m.parkErr == nil {
 			if err := m.advance(); err != nil {
 				return err
 			}
 		}
-		if news, err := m.attend(); err != nil {
+		if progressed, err := m.takeEventsAndCalls(); err != nil {
 			return err
-		} else if news {
+		} else if progressed {
 			continue
 		}
 		answered := m.answering
-		if m.parking == nil && m.run.awaited == nil {
+		if m.parkErr == nil && m.run.awaited == nil {
 			if finished, err := m.conclude(); err != nil {
 				return err
 			} else if finished {
@@ -276,7 +276,7 @@ func (m *machine) drive() error {
 				continue
 			}
 		}
-		if m.parking == nil {
+		if m.parkErr == nil {
 			if err := m.launch(); err != nil {
 				return err
 			}
@@ -294,8 +294,8 @@ func (m *machine) drive() error {
 			if err := m.wait(); err != nil {
 				return err
 			}
-		case m.parking != nil:
-			return cmp.Or(m.saveOutcomes(), m.parking)
+		case m.parkErr != nil:
+			return cmp.Or(m.saveOutcomes(), m.parkErr)
 		default:
 			return m.endTurnWaiting()
 		}
@@ -305,13 +305,13 @@ func (m *machine) drive() error {
 // endTurnWaiting ends the turn of a run that has to wait.
 func (m *machine) endTurnWaiting() error {
 	wake := m.nextWake()
-	until := m.holdUntil(wake)
+	until := m.deferQuestionsUntil(wake)
 	if until != m.header.HeldUntil { // held calls are all due together, which keeps their order
-		if err := m.recallHeld(); err != nil {
+		if err := m.recallDeferredQuestions(); err != nil {
 			return err
 		}
 	}
-	if m.ownWaits() {
+	if m.isOwnCallWaiting() {
 		m.header.HeldUntil = until
 	}
 	m.header.Wake, m.header.Awaits = wake, m.awaitedChildren()
@@ -319,44 +319,44 @@ func (m *machine) endTurnWaiting() error {
 	if err := m.turn.Journal.Suspend(m.lastHeader(), m.takeChanged()); err != nil {
 		return err
 	}
-	m.keepOwnCall(until) // behind the timer
+	m.deferOwnCall(until) // behind the timer
 	return nil
 }
 
 // finishTurn ends the turn of a run that ends, or continues as new.
 func (m *machine) finishTurn() error {
-	if err := m.recallHeld(); err != nil {
+	if err := m.recallDeferredQuestions(); err != nil {
 		return err
 	}
 	if err := m.finish(); err != nil {
 		return err
 	}
-	m.keepOwnCall(0)
+	m.deferOwnCall(0)
 	return nil
 }
 
 // advance lets the function go on until it has returned, or waits for something that takes time.
 func (m *machine) advance() error {
-	for m.parking == nil {
+	for m.parkErr == nil {
 		switch {
 		case m.run == nil:
 			m.run = m.replay()
-		case m.run.awaited != nil && m.settle(m.run.awaited):
+		case m.run.awaited != nil && m.tryEndWait(m.run.awaited):
 			m.run.proceed()
 		default:
-			if !m.run.presented {
-				m.parking, m.run.presented = m.present(), true
+			if !m.run.isDisplayStaged {
+				m.parkErr, m.run.isDisplayStaged = m.stageDisplay(), true
 			}
 			return nil
 		}
-		if m.failedSave != nil {
-			return m.failedSave
+		if m.saveErr != nil {
+			return m.saveErr
 		}
-		m.run.presented = false
-		if m.parking = m.run.fault; m.parking == nil && m.Verify && m.isVerificationDue() {
-			m.parking = m.verify()
+		m.run.isDisplayStaged = false
+		if m.parkErr = m.run.fault; m.parkErr == nil && m.Verify && m.isVerificationDue() {
+			m.parkErr = m.verify()
 		}
-		if m.parking == nil && slices.ContainsFunc(m.run.awaited.choices(), func(o *operation) bool { return o.Kind == runlog.Receive }) {
+		if m.parkErr == nil && slices.ContainsFunc(m.run.awaited.choices(), func(o *operation) bool { return o.Kind == runlog.Receive }) {
 			if err := m.takeEarly(); err != nil {
 				return err
 			}
@@ -373,7 +373,7 @@ func (m *machine) wait() error {
 	m.extendTimeout()
 	at := earlier(earlier(m.nextAlarm(), m.nextHang()), m.commitBy)
 	var arrived <-chan struct{}
-	if m.parking == nil && m.run.awaited.awaitsEvents() {
+	if m.parkErr == nil && m.run.awaited.awaitsEvents() {
 		var next time.Time
 		if arrived, next = m.turn.Inbox.Arrived(); !next.IsZero() {
 			at = earlier(at, next.Add(time.Microsecond-1).UnixMicro()) // not before it, or this would spin
@@ -405,7 +405,7 @@ func (m *machine) wait() error {
 }
 
 func (m *machine) currentHeader() runlog.Header {
-	m.header.Entries, m.header.Position = len(m.log.entries), m.standsAt()
+	m.header.Entries, m.header.Position = len(m.log.entries), m.currentPosition()
 	h := m.header
 	m.header.Dispensable = runlog.NoEffects // it is for one commit
 	return h
@@ -413,7 +413,7 @@ func (m *machine) currentHeader() runlog.Header {
 
 // lastHeader is for the commit that takes the turn's event.
 func (m *machine) lastHeader() runlog.Header {
-	if m.header.Holding == m.event {
+	if m.header.Holding == m.eventID {
 		m.header.Holding = ""
 	}
 	return m.currentHeader()
@@ -421,11 +421,11 @@ func (m *machine) lastHeader() runlog.Header {
 
 // save commits the run. After an error the turn must end without another commit.
 func (m *machine) save() error {
-	if m.failedSave != nil {
-		return m.failedSave
+	if m.saveErr != nil {
+		return m.saveErr
 	}
 	if m.mustStoreNothing() {
-		return m.parking
+		return m.parkErr
 	}
 	if m.answering {
 		if err := m.completeAnswer(); err != nil {

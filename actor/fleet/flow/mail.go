@@ -19,8 +19,8 @@ import (
 // spareMessages is how many more messages than steps a journal may have.
 const spareMessages = 1000
 
-// keepMessage puts a message into the journal, unless it is there.
-func (m *machine) keepMessage(e turn.Event) error {
+// addMessage puts a message into the journal, unless it is there.
+func (m *machine) addMessage(e turn.Event) error {
 	name, value := e.Event.Kind, json.RawMessage(record.Unpack(e.Event.Data))
 	switch known, err := m.log.arrived[[2]string{name, e.Event.ID}], cmp.Or(names.Check("kind", name, maxName), checkSize(len(value))); {
 	case known != nil && known.State != runlog.Failed:
@@ -51,17 +51,17 @@ func (m *machine) checkRoom(e turn.Event, value json.RawMessage) error {
 	}
 	isFull := tooMany || m.log.bytes+len(value) > m.MaxBytes
 	// A message that the function takes at once is not held up by others that it never asks for.
-	refused := m.crowded[name] || isFull && !m.awaits(name, value)
+	refused := m.refusedForRoom[name] || isFull && !m.awaits(name, value)
 	if !refused {
 		var err error
 		if refused, err = m.turn.Inbox.Overtakes(e); !refused || err != nil {
 			return err
 		}
 	}
-	if m.crowded == nil {
-		m.crowded = make(map[string]bool)
+	if m.refusedForRoom == nil {
+		m.refusedForRoom = make(map[string]bool)
 	}
-	m.crowded[name] = true
+	m.refusedForRoom[name] = true
 	return fleet.Permanent(fmt.Errorf("%w or for an earlier one of its name, with %d messages that were not received and %d bytes", record.ErrNoRoom, m.log.countUnread(), m.log.bytes))
 }
 
@@ -69,7 +69,7 @@ func (m *machine) checkRoom(e turn.Event, value json.RawMessage) error {
 func (m *machine) awaits(name string, value json.RawMessage) bool {
 	if m.run == nil {
 		m.run = m.replay()
-		m.parking = m.run.fault
+		m.parkErr = m.run.fault
 	}
 	return slices.ContainsFunc(m.run.awaited.choices(), func(o *operation) bool { return o.message == name && o.accepts(value) == nil })
 }
@@ -130,7 +130,7 @@ func (m *machine) messageFor(o *operation) *runlog.Entry {
 		m.log.unread[o.message] = m.log.unread[o.message][1:]
 		m.log.fail(message, runlog.NewError(err))
 		m.turn.Inbox.Return(message)
-		m.returned = true
+		m.hasReturnedMessage = true
 	}
 	return nil
 }

@@ -64,13 +64,13 @@ func (r *Run) Changed(name string) bool {
 // no entry: what the run has stored behind that place shows it to each replay.
 func (r *Run) hasPassed(marker string) bool {
 	isStored := r.m.log.named[runlog.Name(runlog.Change, marker, 1)] != nil
-	if !isStored && (r.unmet() != nil || r.hadReturned) {
-		if r.refused == nil {
-			r.refused = make(map[string]bool)
+	if !isStored && (r.firstUnreached() != nil || r.hadReturned) {
+		if r.passedMarkers == nil {
+			r.passedMarkers = make(map[string]bool)
 		}
-		r.refused[marker] = true
+		r.passedMarkers[marker] = true
 	}
-	return r.refused[marker]
+	return r.passedMarkers[marker]
 }
 
 func isTrue(marker *runlog.Entry) bool { return string(marker.Value) == "true" }

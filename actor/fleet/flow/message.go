@@ -88,6 +88,6 @@ func expect[T any](r *Run, message Message[T]) (f *Future[T], isNew bool) {
 		r.require("receive", string(message), errors.New("it is a question, which only flow.Answer gets"))
 	}
 	o, isNew := r.declare(runlog.Receive, string(message))
-	o.message, o.accepts = string(message), fits[T]
+	o.message, o.accepts = string(message), checkDecodes[T]
 	return &Future[T]{o}, isNew
 }

@@ -6,15 +6,15 @@ import (
 
 // path is the way that a call of the function has taken through the journal.
 type path struct {
-	trail       []*operation // in the order of their declaration
-	met         int          // it has come to all entries before this place
-	unreached   int          // it has come to all entries beyond this place
-	furthest    int          // the highest place that it has come to
-	disordered  bool         // it has come to an entry after a later one
-	sites       map[site]string
-	ahead       map[string]*operation // see lookAhead
-	aheadFilled map[string]*operation // see mayComeTo
-	collector   *Run                  // see lookAtInputs
+	trail         []*operation // in the order of their declaration
+	reachedBefore int          // it has come to all entries before this place
+	unreached     int          // it has come to all entries beyond this place
+	furthest      int          // the highest place that it has come to
+	disordered    bool         // it has come to an entry after a later one
+	sites         map[site]string
+	ahead         map[string]*operation // see reachable
+	aheadFilled   map[string]*operation // see mayReach
+	collector     *Run                  // see collectInputs
 }
 
 func newPath(l *journal) path {
@@ -53,10 +53,10 @@ func (r *Run) lastUnreached() int {
 
 func (m *machine) knowsOrder(e *runlog.Entry) bool { return e.Place >= m.header.OrderFrom }
 
-// unmet returns the first entry that the function has yet to come to, or nil.
-func (r *Run) unmet() *runlog.Entry {
-	for entries := r.m.log.entries; r.met < len(entries); r.met++ {
-		e := entries[r.met]
+// firstUnreached returns the first entry that the function has yet to come to, or nil.
+func (r *Run) firstUnreached() *runlog.Entry {
+	for entries := r.m.log.entries; r.reachedBefore < len(entries); r.reachedBefore++ {
+		e := entries[r.reachedBefore]
 		isOnPath := isStep(e) || e.Kind == runlog.Change && isTrue(e)
 		if isOnPath && r.declared[e.Name] == nil {
 			return e

@@ -6,29 +6,29 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/format/runlog"
 )
 
-// placesToReopen returns the entries that a retry has to reopen if the run has failed by a child: see runlog.Header.Reopens. It
+// indexesToReopen returns the entries that a retry has to reopen if the run has failed by a child: see runlog.Header.Reopens. It
 // returns nil if the run has failed otherwise, or if the failure has had a consequence that a retry cannot take back.
-func (m *machine) placesToReopen() (places []int) {
+func (m *machine) indexesToReopen() (indexes []int) {
 	r := m.run
-	culprit := r.declared[r.culprit]
-	if culprit == nil || !r.mayRepeatChild(culprit) || m.header.Cancelled || m.log.undos > 0 {
+	failedStep := r.declared[r.failedStep]
+	if failedStep == nil || !r.mayRepeatChild(failedStep) || m.header.Cancelled || m.log.undos > 0 {
 		return nil
 	}
 	for name, o := range r.declared {
 		isAbandonedCall := o.Kind == runlog.Call && o.State == runlog.Cancelled && o.Event != ""
-		isCancelledRival := o.IsCancelledChild && o.raced && !o.Withdrawn
+		isCancelledCandidate := o.IsCancelledChild && o.raced && !o.Withdrawn
 		isWait := o.Kind == runlog.Sleep || o.Kind == runlog.Receive
 		wasCancelledByFailure := o.State == runlog.Cancelled && (!o.raced || isWait)
 		switch {
-		case isAbandonedCall, isCancelledRival:
+		case isAbandonedCall, isCancelledCandidate:
 			return nil
 		case o.Withdrawn:
 		case r.mayRepeatChild(o), r.mayRepeat(name), wasCancelledByFailure:
-			places = append(places, o.Place)
+			indexes = append(indexes, o.Place)
 		}
 	}
-	slices.Sort(places)
-	return places
+	slices.Sort(indexes)
+	return indexes
 }
 
 // mayRepeatChild is [Run.mayRepeat] for a child.
@@ -38,11 +38,11 @@ func (r *Run) mayRepeatChild(o *operation) bool {
 	return hasFailed && isLastSeen && !o.raced && !o.Withdrawn
 }
 
-// goOnWithChildren is for the first turn after an operator has reopened those entries. The end of a child may bring that.
-func (m *machine) goOnWithChildren() error {
+// continueAfterReopen is for the first turn after an operator has reopened those entries. The end of a child may bring that.
+func (m *machine) continueAfterReopen() error {
 	if m.header.Reopens == nil {
 		return nil
 	}
 	m.header.Reopens = nil
-	return m.takeBackDisplay()
+	return m.revertDisplay()
 }

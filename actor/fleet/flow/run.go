@@ -32,13 +32,13 @@ type Run struct {
 	executing atomic.Bool
 	unwinding bool
 
-	uses      map[string]int        // how often the function has used each name
-	declared  map[string]*operation // what the function has come to, by the entry's numbered name
-	promised  map[string]string     // the ends of the keys that NextKey has returned, by the step's unnumbered name
-	queue     []*operation          // steps and children to start or finish
-	undos     []*operation          // in the order in which the function has registered them
-	sawCancel bool                  // a wait has returned ErrCancelled to the function
-	refusals  int                   // how often the function has got ErrCancelled
+	uses         map[string]int        // how often the function has used each name
+	declared     map[string]*operation // what the function has come to, by the entry's numbered name
+	reservedKeys map[string]string     // the ends of the keys that NextKey has returned, by the step's unnumbered name
+	queue        []*operation          // steps and children to start or finish
+	undos        []*operation          // in the order in which the function has registered them
+	sawCancel    bool                  // a wait has returned ErrCancelled to the function
+	cancelErrors int                   // how often the function has got ErrCancelled
 	path
 	strictPath
 	display
@@ -47,12 +47,12 @@ type Run struct {
 
 	// These tell why the function has paused. It waits if awaited is set, and cannot go on if fault is set, which
 	// parks the run or leaves it to other code. Otherwise it has returned result, next or failure.
-	awaited *operation
-	fault   error
-	result  json.RawMessage
-	next    *turn.Input // if it continues as new
-	failure *runlog.Error
-	culprit string // the step whose error it returned, or else the last whose failure it saw
+	awaited    *operation
+	fault      error
+	result     json.RawMessage
+	next       *turn.Input // if it continues as new
+	failure    *runlog.Error
+	failedStep string // the step whose error it returned, or else the last whose failure it saw
 
 	returned any // a pointer to what result encodes, or nil
 
@@ -90,10 +90,10 @@ type operation struct {
 
 	decide func(input record.Payload) (reply json.RawMessage, err error) // of an answer
 
-	rivals []*operation // of First
-	field  *field       // of a round of AsTheyEnd that had to wait, in place of rivals
+	candidates []*operation // of First
+	pending    *pendingSet  // of a round of AsTheyEnd that had to wait, in place of rivals
 
-	itself [1]*operation // the room for what choices returns, since a step is asked for that ten times
+	soleChoice [1]*operation // the room for what choices returns, since a step is asked for that ten times
 }
 
 // ID returns the id of the run's execution.
@@ -110,13 +110,13 @@ func (r *Run) NextKey(step string) string {
 	last := r.declared[runlog.Name(runlog.Step, step, r.uses[base])]
 	// A promise holds until its step is declared. But if release 0.3 has added the last use of the name, the key is
 	// worked out anew, so that a replay gets the key that release 0.3 has returned.
-	if r.promised[base] == "" || last != nil && !r.m.knowsOrder(last.Entry) {
-		r.promised[base] = runlog.Name(runlog.Step, step, r.uses[base]+1)
+	if r.reservedKeys[base] == "" || last != nil && !r.m.knowsOrder(last.Entry) {
+		r.reservedKeys[base] = runlog.Name(runlog.Step, step, r.uses[base]+1)
 	}
 	for nth := r.uses[base] + 1; ; nth++ { // waits and children share the numbering
 		switch e := r.m.log.named[runlog.Name(runlog.Step, step, nth)]; {
 		case e == nil:
-			return r.m.keyPrefix + r.promised[base]
+			return r.m.keyPrefix + r.reservedKeys[base]
 		case e.Kind == runlog.Step:
 			return r.m.keyPrefix + e.KeySuffix()
 		}
@@ -137,7 +137,7 @@ func (m *machine) dryRun(search *undoSearch, scout *scout) *Run {
 func (m *machine) start(r *Run) *Run {
 	r.m, r.resume, r.paused = m, make(chan struct{}), make(chan struct{})
 	r.uses, r.declared = make(map[string]int), make(map[string]*operation, len(m.log.named))
-	r.promised, r.path = make(map[string]string), newPath(m.log)
+	r.reservedKeys, r.path = make(map[string]string), newPath(m.log)
 	r.hadReturned = r.isStrict() && m.hasReturned()
 	r.clock.advance(m.log.entries[0])
 	r.muteReplay()
@@ -150,11 +150,11 @@ func (m *machine) start(r *Run) *Run {
 //
 //go:noinline
 func (r *Run) call() {
-	// broken keeps this value only if runtime.Goexit ends the goroutine. Otherwise it becomes a panic's error, or nil.
-	broken := errors.New("the workflow has ended its goroutine")
+	// crashErr keeps this value only if runtime.Goexit ends the goroutine. Otherwise it becomes a panic's error, or nil.
+	crashErr := errors.New("the workflow has ended its goroutine")
 	defer func() {
 		if !r.unwinding {
-			r.fault = fleet.Permanent(broken)
+			r.fault = fleet.Permanent(crashErr)
 		}
 		if r.isStrict() {
 			r.fault = r.faultAtEnd()
@@ -164,14 +164,14 @@ func (r *Run) call() {
 		close(r.paused)
 	}()
 	r.executing.Store(true)
-	broken = fault.Safely(func() (err error) {
+	crashErr = fault.Safely(func() (err error) {
 		r.result, err = r.m.workflow.run(r, r.m.log.entries[0])
 		if c, ok := errors.AsType[continuation](err); ok {
 			r.next = &c.input
 		} else if err != nil {
 			r.failure = runlog.NewError(err)
 			if step, ok := errors.AsType[*StepError](err); ok {
-				r.culprit = step.Step
+				r.failedStep = step.Step
 			}
 		}
 		r.exitIfStopped()
@@ -182,8 +182,8 @@ func (r *Run) call() {
 		}
 		return nil
 	})
-	if r.overlooksPanic(broken) {
-		broken, r.failure = nil, runlog.NewError(ErrCancelled)
+	if r.ignoresPanic(crashErr) {
+		crashErr, r.failure = nil, runlog.NewError(ErrCancelled)
 	}
 }
 
@@ -236,7 +236,7 @@ func (r *Run) declare(kind runlog.Kind, name string) (o *operation, isNew bool) 
 	}
 	invalid := names.Check("name", name, maxName)
 	// In a cancelled run such an operation would only get ErrCancelled, so its name does not matter.
-	endsWithCancel := !isOwed(kind) && kind != runlog.Change
+	endsWithCancel := !runsWhileClosing(kind) && kind != runlog.Change
 	if invalid != nil && r.m.header.Cancelled && endsWithCancel {
 		return r.detached(kind, name), false
 	}
@@ -253,16 +253,16 @@ func (r *Run) declare(kind runlog.Kind, name string) (o *operation, isNew bool) 
 	}
 	var stack callStack
 	if !found && !r.dry {
-		r.stopIfDoomed(&stack)
-		if r.refuses(kind, name) {
+		r.abortIfUnwinding(&stack)
+		if r.cancelsWithoutEntry(kind, name) {
 			return r.detached(kind, name), false
 		}
 	}
 	if !found && r.dry {
 		if r.scout.foresees() {
-			r.place(u, nil, &stack)
+			r.checkPosition(u, nil, &stack)
 		}
-		r.scout.pass(kind, name)
+		r.scout.noteNewStep(kind, name)
 		r.unknown++
 		if r.isStrict() || r.unknown > closingSteps { // a detached operation would have an invented outcome
 			r.abort(errors.New("the dry run has left the journal"))
@@ -276,7 +276,7 @@ func (r *Run) declare(kind runlog.Kind, name string) (o *operation, isNew bool) 
 	o = &operation{Entry: e, run: r}
 	switch {
 	case !r.isStrict():
-		o.position = r.place(u, e, &stack)
+		o.position = r.checkPosition(u, e, &stack)
 	case found:
 		r.requirePlace(u, e)
 	}
@@ -284,13 +284,13 @@ func (r *Run) declare(kind runlog.Kind, name string) (o *operation, isNew bool) 
 		o.Entry = r.add(kind, name)
 	}
 	if kind == runlog.Step {
-		if key := r.promised[base]; !found && key != name {
+		if key := r.reservedKeys[base]; !found && key != name {
 			o.Key = key
 		}
-		delete(r.promised, base)
+		delete(r.reservedKeys, base)
 	}
 	r.declared[name], r.trail = o, append(r.trail, o)
-	r.scout.note(r)
+	r.scout.noteReached(r)
 	r.unmuteAtStep(o)
 	return o, !found
 }
@@ -302,11 +302,11 @@ const closingSteps = 1000
 func (r *Run) add(kind runlog.Kind, name string) *runlog.Entry {
 	m := r.m
 	if r.isStrict() {
-		r.requireAllMet("comes to", kind, name)
+		r.requireAllReached("comes to", kind, name)
 		r.requireOpenEnd(kind, name)
 	} else if kind != runlog.Change {
 		r.checkMarkers()
-		r.missMarkers()
+		r.noteMissedMarkers()
 		r.reportSkip(name)
 	}
 	over := len(m.log.named) - m.MaxSteps
@@ -320,8 +320,8 @@ func (r *Run) add(kind runlog.Kind, name string) *runlog.Entry {
 	e := m.log.add(&runlog.Entry{Kind: kind, Name: name, Skips: r.lastUnreached()})
 	// A step that a deployment has added must not cut off the way to the compensations.
 	catchesUp := kind == runlog.Step && !r.sawCancel && len(r.undos) < m.log.undos
-	goesOnWhileClosing := isOwed(kind) || kind == runlog.Change || catchesUp
-	if m.isClosing() && !goesOnWhileClosing {
+	startsWhileClosing := runsWhileClosing(kind) || kind == runlog.Change || catchesUp
+	if m.isClosing() && !startsWhileClosing {
 		m.log.end(e, runlog.Cancelled)
 	}
 	return e
@@ -330,7 +330,7 @@ func (r *Run) add(kind runlog.Kind, name string) *runlog.Entry {
 // waitFor pauses the function until an open operation has ended.
 func (r *Run) waitFor(o *operation) {
 	if r.isStrict() {
-		r.requireAllMet("waits for", o.Kind, o.Name)
+		r.requireAllReached("waits for", o.Kind, o.Name)
 	} else {
 		r.checkBranches()
 	}
@@ -356,10 +356,10 @@ func (r *Run) await(o *operation) error {
 	}
 	switch o.State {
 	case runlog.Failed:
-		r.culprit, o.seenAt = o.Name, cmp.Or(o.seenAt, len(r.declared))
+		r.failedStep, o.seenAt = o.Name, cmp.Or(o.seenAt, len(r.declared))
 		return &StepError{Step: o.Name, Attempts: o.Attempts, Err: &storedError{o.Error, o}}
 	case runlog.Cancelled:
-		r.countRefusal()
+		r.countCancelError()
 		r.sawCancel, o.seenAt = true, cmp.Or(o.seenAt, len(r.declared))
 		return &StepError{Step: o.Name, Attempts: o.Attempts, Err: ErrCancelled}
 	}

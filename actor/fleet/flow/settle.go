@@ -14,34 +14,34 @@ func (o *operation) choices() []*operation {
 	switch {
 	case o == nil:
 		return nil
-	case o.field != nil:
-		return o.field.choices()
+	case o.pending != nil:
+		return o.pending.choices()
 	case o.Kind == runlog.First:
-		return o.rivals
+		return o.candidates
 	}
-	o.itself[0] = o
-	return o.itself[:]
+	o.soleChoice[0] = o
+	return o.soleChoice[:]
 }
 
-// moment is when and how an operation has ended, or will unless something comes before.
-type moment struct {
+// endTime is when and how an operation has ended, or will unless something comes before.
+type endTime struct {
 	at    int64
-	by    ending
+	by    endCause
 	order int // of an event, or 0
 }
 
-type ending uint8
+type endCause uint8
 
 const (
-	byNothing ending = iota
-	byEvent          // a message, or the end of a child
-	byEnd            // of a step or sleep
+	byNothing endCause = iota
+	byEvent            // a message, or the end of a child
+	byEnd              // of a step or sleep
 	byDeadline
 )
 
 // before goes by the inbox between events, since senders' clocks differ. At the same time an event comes
 // first: a step may have sent it.
-func (a moment) before(b moment) bool {
+func (a endTime) before(b endTime) bool {
 	switch {
 	case a.order > 0 && b.order > 0:
 		return a.order < b.order
@@ -51,31 +51,31 @@ func (a moment) before(b moment) bool {
 	return a.by == byEvent && b.by != byEvent
 }
 
-func (m *machine) momentOf(o *operation) moment {
+func (m *machine) endTimeOf(o *operation) endTime {
 	switch message := m.messageFor(o); {
 	case message != nil:
-		return moment{message.Began, byEvent, message.Order}
+		return endTime{message.Began, byEvent, message.Order}
 	case o.Open() && (runsCode(o.Entry) || o.Due == 0):
-		return moment{}
+		return endTime{}
 	case o.Open():
-		return moment{at: o.Due, by: byDeadline}
+		return endTime{at: o.Due, by: byDeadline}
 	case isEvent(o.Entry):
-		return moment{o.Ended, byEvent, o.Order}
+		return endTime{o.Ended, byEvent, o.Order}
 	case o.Kind == runlog.Sleep:
-		return moment{at: min(o.Due, o.Ended), by: byEnd}
+		return endTime{at: min(o.Due, o.Ended), by: byEnd}
 	}
-	return moment{at: o.Ended, by: byEnd}
+	return endTime{at: o.Ended, by: byEnd}
 }
 
 // firstChoice returns the choice of o that ends first as far as the run knows, or nil, and whether that is
 // certain. It is not while an earlier event may be in the inbox.
-func (m *machine) firstChoice(o *operation) (winner *operation, first moment, certain bool) {
+func (m *machine) firstChoice(o *operation) (winner *operation, first endTime, certain bool) {
 	known, listens := time.Now().UnixMicro(), o.awaitsEvents()
 	if listens {
-		known = m.heard
+		known = m.deliveredUpTo
 	}
 	for _, choice := range o.choices() {
-		end := m.momentOf(choice)
+		end := m.endTimeOf(choice)
 		if end.by == byEvent || end.by == byEnd && !listens { // it shows that time has come this far
 			known = max(known, end.at)
 		}
@@ -86,8 +86,8 @@ func (m *machine) firstChoice(o *operation) (winner *operation, first moment, ce
 	return winner, first, winner != nil && first.at <= known
 }
 
-// settle ends an operation if that takes no more waiting, and reports whether it has ended.
-func (m *machine) settle(o *operation) bool {
+// tryEndWait ends an operation if that takes no more waiting, and reports whether it has ended.
+func (m *machine) tryEndWait(o *operation) bool {
 	if !o.Open() {
 		return true
 	}
@@ -121,15 +121,15 @@ func (m *machine) complete(o *operation) {
 
 // nextWake returns when a run without executing steps has something to do, or 0.
 func (m *machine) nextWake() int64 {
-	if m.returned && m.run.awaited == nil {
+	if m.hasReturnedMessage && m.run.awaited == nil {
 		return time.Now().UnixMicro()
 	}
-	return earlier(earlier(m.nextDeadline(), m.nextAttempt()), m.nextLook())
+	return earlier(earlier(m.nextDeadline(), m.nextAttempt()), m.nextPoll())
 }
 
 // nextAlarm is nextWake while steps execute.
 func (m *machine) nextAlarm() (at int64) {
-	if m.parking == nil {
+	if m.parkErr == nil {
 		at = m.nextDeadline()
 	}
 	if m.mayStart() && len(m.executing) < maxParallel {

@@ -29,16 +29,16 @@ func WithSharedCommit() fleet.Option {
 }
 
 const (
-	// maxPutOff is for how long a commit may be put off.
-	maxPutOff = 100 * time.Millisecond
+	// maxCommitDelay is for how long a commit may be put off.
+	maxCommitDelay = 100 * time.Millisecond
 	// maxChanges bounds what is put off, since each start looks through it. A step makes three.
 	maxChanges = 300
 )
 
-// putOff notes that the journal has a change which may wait for a later commit.
-func (m *machine) putOff() {
+// postponeCommit notes that the journal has a change which may wait for a later commit.
+func (m *machine) postponeCommit() {
 	if m.commitBy == 0 {
-		m.commitBy = dueAfter(maxPutOff)
+		m.commitBy = dueAfter(maxCommitDelay)
 	}
 }
 
@@ -50,14 +50,14 @@ func (m *machine) mustSave() bool {
 // saveStarts makes the commit that goes before steps start. The commit is put off while the only changed entries are
 // those of steps with [WithSharedCommit]. It reports whether the steps may start.
 func (m *machine) saveStarts() (mayStart bool, _ error) {
-	binds := func(e *runlog.Entry) bool { // the input is in the turn's event too
+	needsCommit := func(e *runlog.Entry) bool { // the input is in the turn's event too
 		o := m.run.declared[e.Name]
 		sharesCommit := o != nil && o.Entry == e && o.policy.SharedCommit
 		return e.Kind != runlog.Input && !sharesCommit
 	}
 	mayWait := !m.mustSave() && !m.isClosing() && len(m.log.changed) <= maxChanges
-	if mayWait && !slices.ContainsFunc(m.log.changed, binds) {
-		m.putOff()
+	if mayWait && !slices.ContainsFunc(m.log.changed, needsCommit) {
+		m.postponeCommit()
 		return true, nil
 	}
 	// Executing steps need the worker, and so may the code that completes an answer.

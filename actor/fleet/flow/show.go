@@ -57,14 +57,14 @@ type label struct {
 
 // display is what a call of the function has given to Show and Label so far.
 type display struct {
-	shown     *any
-	labels    map[string]label
-	presented bool // since the function last paused
+	shown           *any
+	labels          map[string]label
+	isDisplayStaged bool // since the function last paused
 }
 
-// present lets the next commit store the function's display. A display that cannot be stored does not keep a
+// stageDisplay lets the next commit store the function's display. A display that cannot be stored does not keep a
 // cancelled run from compensating.
-func (m *machine) present() error {
+func (m *machine) stageDisplay() error {
 	// The last display was stored with the failure. A replay for the compensations may end earlier, if the code has changed.
 	if m.header.Failure != nil {
 		return nil
@@ -72,7 +72,7 @@ func (m *machine) present() error {
 	if m.isLenient() && m.run.isCatchingUp() {
 		return nil
 	}
-	err := m.storeDisplay()
+	err := m.stageStatusAndLabels()
 	if err != nil && m.header.Cancelled {
 		m.turn.Worker.Warn("a cancelled run goes on without its status or labels", err)
 		return nil
@@ -80,7 +80,7 @@ func (m *machine) present() error {
 	return err
 }
 
-func (m *machine) storeDisplay() error {
+func (m *machine) stageStatusAndLabels() error {
 	r := m.run
 	if r.shown != nil {
 		err := fault.Safely(func() error {
@@ -111,8 +111,8 @@ func (m *machine) storeDisplay() error {
 	return nil
 }
 
-// takeBackDisplay removes what a function has shown only on its way to a failure, which a retry has taken back.
-func (m *machine) takeBackDisplay() error {
+// revertDisplay removes what a function has shown only on its way to a failure, which a retry has taken back.
+func (m *machine) revertDisplay() error {
 	dry := m.dryRun(nil, nil)
 	for _, name := range slices.Sorted(maps.Keys(m.header.Labels)) {
 		if _, kept := dry.labels[name]; kept {

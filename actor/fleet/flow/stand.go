@@ -12,8 +12,8 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/sched/attempt"
 )
 
-// standsAt returns the open step that best explains where the run stands.
-func (m *machine) standsAt() record.Position {
+// currentPosition returns the open step that best explains where the run stands.
+func (m *machine) currentPosition() record.Position {
 	if m.run == nil {
 		return record.Position{}
 	}
@@ -30,8 +30,8 @@ func (m *machine) standsAt() record.Position {
 		}
 	}
 	if at == nil {
-		p := record.Position{Step: runlog.BaseName(m.run.culprit), State: record.StepRunning, Since: time.Now()}
-		if m.hasWorkUnderWay() {
+		p := record.Position{Step: runlog.BaseName(m.run.failedStep), State: record.StepRunning, Since: time.Now()}
+		if m.hasWorkInProgress() {
 			p.State = record.StepAwaiting
 		}
 		return p

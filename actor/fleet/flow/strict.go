@@ -16,8 +16,8 @@ import (
 
 // strictPath is what a strict replay knows of its way.
 type strictPath struct {
-	hadReturned bool            // an earlier call of the function has, and compensations or a Finally have followed
-	refused     map[string]bool // the markers that the run had passed before they were there
+	hadReturned   bool            // an earlier call of the function has, and compensations or a Finally have followed
+	passedMarkers map[string]bool // the markers that the run had passed before they were there
 
 	// These hold the digests of the children and calls whose input is not the stored one: as stored, and as it is now.
 	lostInputs, givenInputs map[string]bool
@@ -26,9 +26,9 @@ type strictPath struct {
 // isStrict reports whether this call of the function follows that rule. Only [Check] sends a scout into a run that is not lenient.
 func (r *Run) isStrict() bool { return !r.m.isLenient() && r.scout == nil }
 
-// requireAllMet stops a function that is about to add an entry, or to wait for one, too early.
-func (r *Run) requireAllMet(does string, kind runlog.Kind, name string) {
-	if e := r.unmet(); e != nil {
+// requireAllReached stops a function that is about to add an entry, or to wait for one, too early.
+func (r *Run) requireAllReached(does string, kind runlog.Kind, name string) {
+	if e := r.firstUnreached(); e != nil {
 		r.abort(r.m.errMisfit(e, fmt.Sprintf("%s the %s %q first", does, kind, name)))
 	}
 }
@@ -44,7 +44,7 @@ func (r *Run) requireOpenEnd(kind runlog.Kind, name string) {
 // faultAtEnd returns why a function that has ended cannot go on, or nil. A panic or an unreadable value before the end of
 // the journal parks nothing, since other code has got past that place.
 func (r *Run) faultAtEnd() error {
-	e := r.unmet()
+	e := r.firstUnreached()
 	switch {
 	case e == nil, errors.Is(r.fault, record.ErrOtherVersion), r.m.misused.Load():
 		return r.fault
@@ -60,7 +60,7 @@ func (r *Run) requirePlace(u use, e *runlog.Entry) {
 	if u.kind == runlog.Change {
 		return
 	}
-	isInOrder := e == r.unmet() && e.Place > r.furthest
+	isInOrder := e == r.firstUnreached() && e.Place > r.furthest
 	r.furthest = max(r.furthest, e.Place)
 	if isInOrder {
 		return
@@ -99,14 +99,14 @@ const restoreCode = "restore the code of that version, and give the change a new
 
 // errMisfit returns the error that leaves a run to other code, because of what this code does about an entry.
 func (m *machine) errMisfit(e *runlog.Entry, does string) error {
-	cure := restoreCode
-	if m.isOwn(e) {
-		cure = outsideSteps
+	fix := restoreCode
+	if m.isFromThisBuild(e) {
+		fix = outsideSteps
 	}
-	return fmt.Errorf("%w: version %d has stored the %s %q, and this code %s; %s", record.ErrOtherVersion, m.header.Version, e.Kind, e.Name, does, cure)
+	return fmt.Errorf("%w: version %d has stored the %s %q, and this code %s; %s", record.ErrOtherVersion, m.header.Version, e.Kind, e.Name, does, fix)
 }
 
 // mustStoreNothing reports whether the code has turned out not to fit before the turn has started a step.
 func (m *machine) mustStoreNothing() bool {
-	return errors.Is(m.parking, record.ErrOtherVersion) && m.since.IsZero()
+	return errors.Is(m.parkErr, record.ErrOtherVersion) && m.firstStepAt.IsZero()
 }

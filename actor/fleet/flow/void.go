@@ -22,9 +22,9 @@ func (m *machine) takeChanged() []*runlog.Entry {
 func (m *machine) voidEndedSteps() {
 	var voids []stream.Void
 	for _, e := range m.log.changed {
-		if cameToNothing(e, m.header.Cancelled) {
-			mayGoOn := m.run == nil || m.run.mayRepeat(e.Name)
-			voids = append(voids, voidOf(m.keyPrefix, e, mayGoOn))
+		if mustBeVoided(e, m.header.Cancelled) {
+			mayContinue := m.run == nil || m.run.mayRepeat(e.Name)
+			voids = append(voids, voidOf(m.keyPrefix, e, mayContinue))
 		}
 	}
 	if len(voids) > 0 {
@@ -33,32 +33,32 @@ func (m *machine) voidEndedSteps() {
 }
 
 // voidOf selects the entries of a step. If a retry of the run may go on with it, the pages before its cursors stay.
-func voidOf(keyPrefix string, step *runlog.Entry, mayGoOn bool) stream.Void {
+func voidOf(keyPrefix string, step *runlog.Entry, mayContinue bool) stream.Void {
 	v := stream.Void{Key: keyPrefix + step.KeySuffix()}
 	cursors := maps.Clone(step.Cursors)
 	delete(cursors, record.SendsCursor)
 	delete(cursors, record.KeptByCursors)
-	if mayGoOn && len(cursors) > 0 {
+	if mayContinue && len(cursors) > 0 {
 		v.FromPage = invoke.OpenPage(step.Cursors[record.KeptByCursors])
 	}
 	return v
 }
 
-// cameToNothing reports whether an entry is a step that has failed for good, was withdrawn, or was left behind by the
+// mustBeVoided reports whether an entry is a step that has failed for good, was withdrawn, or was left behind by the
 // run's end. One that was cancelled with its run keeps its entries: who stops an answer wants to see how far it has come.
-func cameToNothing(e *runlog.Entry, runIsCancelled bool) bool {
+func mustBeVoided(e *runlog.Entry, runIsCancelled bool) bool {
 	wasGivenUp := e.State == runlog.Cancelled && !runIsCancelled
 	return e.Kind == runlog.Step && (e.State == runlog.Failed || wasGivenUp)
 }
 
-// voidIfRefusedForGood adds the taking back to [turn.Effects.Refused], whose commit comes after the turn.
-func (m *machine) voidIfRefusedForGood(refused func(error) (*runlog.Entry, error)) func(error) (*runlog.Entry, error) {
+// voidOnFinalRefusal adds the taking back to [turn.Effects.Refused], whose commit comes after the turn.
+func (m *machine) voidOnFinalRefusal(refused func(error) (*runlog.Entry, error)) func(error) (*runlog.Entry, error) {
 	call, prefix := invoke.CallOf(m.ctx), m.keyPrefix
 	return func(refusal error) (*runlog.Entry, error) {
-		e, parking := refused(refusal)
-		if cameToNothing(e, false) {
+		e, parkErr := refused(refusal)
+		if mustBeVoided(e, false) {
 			call.TakeBack(voidOf(prefix, e, true))
 		}
-		return e, parking
+		return e, parkErr
 	}
 }

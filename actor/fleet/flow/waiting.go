@@ -22,17 +22,17 @@ type questions struct {
 	ownCall ownCall
 	// answering tells that a call was accepted, and its reply is not stored yet.
 	answering bool
-	// unfit is the turn's own call in the state ownUnfit.
-	unfit turn.Event
+	// callToPark is the turn's own call in the state ownCallToPark.
+	callToPark turn.Event
 }
 
 // ownCall is how it stands with a turn's own event, if that is a question.
 type ownCall uint8
 
 const (
-	ownFresh  ownCall = iota // the run has done nothing since it came
-	ownOutrun                // the run has gone on while it waited
-	ownUnfit                 // it was outrun and is to be parked, which takes another turn
+	ownCallFresh     ownCall = iota // the run has done nothing since it came
+	ownCallOvertaken                // the run has gone on while it waited
+	ownCallToPark                   // it was outrun and is to be parked, which takes another turn
 )
 
 // isBusy reports whether the function waits for a step, only sleeps beside one, or is about to begin again.
@@ -65,13 +65,13 @@ func (m *machine) hasCallsToDecide() bool {
 	if len(m.waiting) == 0 {
 		return false
 	}
-	if m.parking != nil || m.answering {
+	if m.parkErr != nil || m.answering {
 		return false
 	}
 	if !m.isBusy() {
 		return true
 	}
-	return m.isLenient() && m.waitsInVain(m.waiting[0])
+	return m.isLenient() && m.cannotBeAnsweredSoon(m.waiting[0])
 }
 
 // mayHaveCall reports whether a call that came before the timeout of an answer may still have to be decided.
@@ -80,21 +80,21 @@ func (m *machine) mayHaveCall(answer *operation) bool {
 	return firstIsInTime || m.header.HeldUntil != 0 || len(m.log.unread[answer.to.Kind]) > 0
 }
 
-// recallHeld makes the held calls due.
-func (m *machine) recallHeld() error {
+// recallDeferredQuestions makes the held calls due.
+func (m *machine) recallDeferredQuestions() error {
 	until := m.header.HeldUntil
 	if until == 0 {
 		return nil
 	}
 	// If the inbox has come to their time, they are before later calls, and before any deadline that this turn sets.
-	if until > m.due.UnixMicro() {
+	if until > m.eventDue.UnixMicro() {
 		after := time.UnixMicro(min(m.began.UnixMicro(), until-1))
 		if err := m.turn.Questions.Held(after, m.recall); err != nil {
 			return err
 		}
 	}
 	m.header.HeldUntil = 0
-	m.heard = 0 // they are still to be delivered
+	m.deliveredUpTo = 0 // they are still to be delivered
 	return nil
 }
 
@@ -121,7 +121,7 @@ func (m *machine) recallMistaken(answer *operation) error {
 		return nil
 	}
 	delete(m.log.unread, answer.to.Kind)
-	m.heard = 0 // they are still to be delivered
+	m.deliveredUpTo = 0 // they are still to be delivered
 	for _, message := range mistaken {
 		m.log.fail(message, runlog.NewError(errWasQuestion))
 		m.turn.Inbox.Return(message)
@@ -132,30 +132,32 @@ func (m *machine) recallMistaken(answer *operation) error {
 	return m.save()
 }
 
-// ownWaits reports whether the turn's own event is a call that is not decided.
-func (m *machine) ownWaits() bool { return len(m.waiting) > 0 && m.waiting[0].Event.ID == m.event }
+// isOwnCallWaiting reports whether the turn's own event is a call that is not decided.
+func (m *machine) isOwnCallWaiting() bool {
+	return len(m.waiting) > 0 && m.waiting[0].Event.ID == m.eventID
+}
 
-// noteOutrun is called before the run goes on without having decided its calls.
-func (m *machine) noteOutrun() {
-	if m.ownWaits() {
-		m.ownCall = ownOutrun
+// markOwnCallOvertaken is called before the run goes on without having decided its calls.
+func (m *machine) markOwnCallOvertaken() {
+	if m.isOwnCallWaiting() {
+		m.ownCall = ownCallOvertaken
 	}
 }
 
-// keepOwnCall lets the commit that takes the turn's own call send it again, unless it has its reply. If until is 0, it keeps its place.
-func (m *machine) keepOwnCall(until int64) {
+// deferOwnCall lets the commit that takes the turn's own call send it again, unless it has its reply. If until is 0, it keeps its place.
+func (m *machine) deferOwnCall(until int64) {
 	switch {
-	case m.ownCall == ownUnfit:
-		m.turn.Questions.Hold(m.unfit, record.FirstDue(m.unfit.InboxEntry))
-	case m.ownWaits() && until == 0:
+	case m.ownCall == ownCallToPark:
+		m.turn.Questions.Hold(m.callToPark, record.FirstDue(m.callToPark.InboxEntry))
+	case m.isOwnCallWaiting() && until == 0:
 		m.turn.Questions.Hold(m.waiting[0], record.FirstDue(m.waiting[0].InboxEntry))
-	case m.ownWaits():
+	case m.isOwnCallWaiting():
 		m.turn.Questions.Hold(m.waiting[0], time.UnixMicro(until))
 	}
 }
 
-// holdUntil returns until when a run that stops now holds calls. It is 0 if a step is due, which any turn would execute.
-func (m *machine) holdUntil(wake int64) int64 {
+// deferQuestionsUntil returns until when a run that stops now holds calls. It is 0 if a step is due, which any turn would execute.
+func (m *machine) deferQuestionsUntil(wake int64) int64 {
 	if step := m.nextAttempt(); step != 0 && step <= time.Now().UnixMicro() {
 		return 0
 	}

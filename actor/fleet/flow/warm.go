@@ -15,7 +15,7 @@ import (
 const (
 	warmFrom     = 16 // entries
 	warmFor      = 5 * time.Second
-	stayFrom     = 64 // entries
+	stayWarmFrom = 64 // entries
 	maxWarmBytes = 64 << 20
 )
 
@@ -34,10 +34,10 @@ type runKey struct {
 }
 
 type warmRun struct {
-	m     *machine
-	bytes int
-	hold  func() bool // keeps it from being unwound, unless that has begun
-	end   func()      // unwinds it otherwise
+	m          *machine
+	bytes      int
+	stopUnwind func() bool // keeps it from being unwound, unless that has begun
+	end        func()      // unwinds it otherwise
 }
 
 var warmByLife sync.Map // the context of a running fleet to its *warmRuns
@@ -61,7 +61,7 @@ func (m *machine) stampIfWorthKeeping() string {
 	if replaysAnyway || entries < warmFrom {
 		return ""
 	}
-	if entries < stayFrom && onlySleeps && m.header.Wake > dueAfter(warmFor) {
+	if entries < stayWarmFrom && onlySleeps && m.header.Wake > dueAfter(warmFor) {
 		return ""
 	}
 	return ids.Random()
@@ -82,12 +82,12 @@ func (w *warmRuns) keep(life context.Context, m *machine) bool {
 		w.remove(w.byWait.Front()).end()
 	}
 	run, ctx := warmRun{m: m, bytes: bytes}, life
-	if len(m.log.entries) < stayFrom {
+	if len(m.log.entries) < stayWarmFrom {
 		ctx, run.end = context.WithTimeout(life, warmFor)
 	} else {
 		ctx, run.end = context.WithCancel(life)
 	}
-	run.hold = context.AfterFunc(ctx, func() {
+	run.stopUnwind = context.AfterFunc(ctx, func() {
 		w.mu.Lock()
 		if e := w.runs[key]; e != nil && e.Value.(warmRun).m == m {
 			w.remove(e)
@@ -109,7 +109,7 @@ func (w *warmRuns) take(key runKey, stamp string) *machine {
 	}
 	run := w.remove(e)
 	defer run.end()
-	if run.m.header.Stamp != stamp || !run.hold() {
+	if run.m.header.Stamp != stamp || !run.stopUnwind() {
 		return nil
 	}
 	return run.m

@@ -25,7 +25,7 @@ func (m *machine) withdrawCalls() error {
 	withdrawn := m.unansweredCalls()
 	var left []*runlog.Entry
 	if m.isLenient() {
-		withdrawn, left = m.partCalls(withdrawn)
+		withdrawn, left = m.partitionCalls(withdrawn)
 	}
 	m.header.AwaitsCalls = len(withdrawn) > 0
 	if m.header.AwaitsCalls || m.turn.Children.RunningChildren() > 0 {
@@ -36,7 +36,7 @@ func (m *machine) withdrawCalls() error {
 	}
 	for _, call := range left { // AwaitsCalls stands for all that stay unanswered
 		if call.Withdrawn {
-			m.log.settle(call)
+			m.log.markCallSettled(call)
 		} else {
 			m.log.end(call, runlog.Cancelled)
 		}
@@ -68,9 +68,9 @@ func (m *machine) outlastsClosing(e *runlog.Entry) bool {
 	return m.log.children[e.Child] == e || m.header.AwaitsCalls && m.log.calls[e.Event] == e
 }
 
-// hasWorkUnderWay reports whether compensations have to wait for children or calls. It also asks the turn, since the
+// hasWorkInProgress reports whether compensations have to wait for children or calls. It also asks the turn, since the
 // journal lacks the children from before ContinueAsNew.
-func (m *machine) hasWorkUnderWay() bool {
+func (m *machine) hasWorkInProgress() bool {
 	awaitsCalls := m.header.AwaitsCalls && len(m.log.calls) > 0
 	return len(m.log.children) > 0 || m.turn.Children.RunningChildren() > 0 || awaitsCalls
 }
@@ -78,7 +78,7 @@ func (m *machine) hasWorkUnderWay() bool {
 // nextCheck returns when a closing run next checks on its children and calls, or 0. Each check comes twice as long
 // after the closing as the check before.
 func (m *machine) nextCheck() int64 {
-	if m.header.Closed == 0 || !m.hasWorkUnderWay() {
+	if m.header.Closed == 0 || !m.hasWorkInProgress() {
 		return 0
 	}
 	return max(m.header.Closed+firstCheck.Microseconds(), 2*m.header.Looked-m.header.Closed)

@@ -117,9 +117,9 @@ var crowdFaults = []fault{
 var metamorphicFaults = []fault{
 	{"metamorphic: a checkpoint skips work whose writes are gone", "rules/asked/ledger.go", "requests = append(requests, e.Request)", "l.pending = nil\n\t\t\treturn nil"},
 	{"metamorphic: the reply to a call that has waited is stored alone", "../flow/answer.go",
-		"m.answering = true", "if e.Event.ID != m.event {\n\t\treturn m.save()\n\t}\n\tm.answering = true"},
-	{"metamorphic: old code misses a marker behind an added step", "../flow/guess_marker.go", "return !r.mayComeTo(marker)",
-		"before := r.m.log.neighbour(marker, -1)\n\treturn (before == nil || r.declared[before.Name] != nil) && !r.mayComeTo(marker)"},
+		"m.answering = true", "if e.Event.ID != m.eventID {\n\t\treturn m.save()\n\t}\n\tm.answering = true"},
+	{"metamorphic: old code misses a marker behind an added step", "../flow/guess_marker.go", "return !r.mayReach(marker)",
+		"before := r.m.log.neighbour(marker, -1)\n\treturn (before == nil || r.declared[before.Name] != nil) && !r.mayReach(marker)"},
 	{"metamorphic: a mended event comes after later ones", "rules/lifecycle/unbegun.go", "cause == OutOfAttempts && !standsAlone", "false && !standsAlone"},
 	{"metamorphic: a busy run refuses a call", "../flow/waiting.go", "case m.isClosing():", "case true:"},
 	{"metamorphic: a read takes every execution for new", "sched/feed/feed.go", "f.deliverRow(e, wasUnstored)", "f.deliverRow(e, wasUnstored || true)"},

@@ -15,7 +15,7 @@ import (
 // A worker makes none of them for other runs.
 //
 //	guess_scout.go    which entries the code can still reach
-//	guess_roam.go     what the function is going to do
+//	guess_predict.go  what the function is going to do
 //	guess_invent.go   the values for both
 //	guess_marker.go   whether code is older or newer than a marker
 //	guess_path.go     whether the uses of a repeated name have shifted

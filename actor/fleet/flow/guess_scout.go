@@ -14,7 +14,7 @@ type scout struct {
 	added             int             // operations that the journal lacks, before the last that it has
 	inputs            map[string]bool // the digests of children, if it collects those
 
-	// See guess_roam.go.
+	// See guess_predict.go.
 	runsToEnd      bool   // it goes on to the function's end
 	failsOpenSteps bool   // the open steps fail
 	ignoredFailure string // the name of an entry whose failure it overlooks

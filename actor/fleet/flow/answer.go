@@ -17,11 +17,12 @@ import (
 	"github.com/quorate/quorate/internal/base/hidden"
 )
 
-// A call is decided by where the function waits, once the run is not busy: see waiting.go. After an acceptance the run takes no
-// other event until it has stored the reply, together with all that the function does up to its next step or wait.
+// This file decides the calls of a run's questions. Once the run is not busy (see waiting.go), a call is offered to the
+// Answer in which the function waits, or else is rejected. After accepting a call, the run takes no other event until
+// it has stored the reply, together with everything that the function does up to its next step or wait.
 //
-// A failure before that commit drops the reply too. Unless steps execute, each accepted call has a turn of its own,
-// so the call is the event that such a failure parks.
+// A failure before that commit drops the reply too. Unless steps are executing, each accepted call has its own turn, so
+// such a failure parks the call's event.
 
 // Question declares a method of a workflow. A run replies to calls of that method with [Answer]. Call Question before
 // [fleet.Fleet.Run] in each process that defines the workflow. Other processes may use [fleet.NewMethod]. Question
@@ -114,7 +115,8 @@ func Answer[In, Out any](r *Run, question *fleet.Method[In, Out], timeout time.D
 	return (&Future[In]{o}).Await()
 }
 
-// takeCall adds a question to those that wait, unless the journal has it. It reports whether it has.
+// takeCall adds a question's call to m.waiting, unless the journal already has its answer. It reports whether it added
+// the call.
 func (m *machine) takeCall(e turn.Event) (waits bool) {
 	if m.log.answered[e.Event.ID] {
 		return false
@@ -123,17 +125,19 @@ func (m *machine) takeCall(e turn.Event) (waits bool) {
 	return true
 }
 
-// maxRejections is how many share a commit.
+// maxRejections is how many rejected calls may share a commit.
 const maxRejections = 100
 
-// decideCalls decides the calls that wait, until it has accepted one. It reports whether the run has news other than that.
+// decideCalls decides the waiting calls in order, until it has accepted one. progressed is true if it has rejected
+// calls or the function has moved on, so that drive must examine the run again. It is false while the reply to an
+// accepted call is not stored.
 func (m *machine) decideCalls() (progressed bool, err error) {
 	for decided := 0; m.hasCallsToDecide(); decided++ {
 		if decided == maxRejections {
 			return true, m.saveOutcomes()
 		}
 		e, awaited := m.waiting[0], m.run.awaited
-		m.deliveredUpTo = max(m.deliveredUpTo, arrival(e)-1) // events come in order
+		m.deliveredUpTo = max(m.deliveredUpTo, arrival(e)-1) // events are delivered in order
 		if err := m.advance(); err != nil {
 			return false, err
 		}
@@ -143,7 +147,7 @@ func (m *machine) decideCalls() (progressed bool, err error) {
 		answer := m.awaitedAnswer()
 		isWanted := answer != nil && answer.to.Kind == e.Event.Kind
 		if isWanted && !m.isOwnCallWaiting() && len(m.executing) == 0 {
-			break // it gets a turn of its own, so that it is the event to be parked if what follows from it fails
+			break // give the call its own turn, so that a failure after the answer parks this call's event
 		}
 		m.waiting = m.waiting[1:]
 		if isWanted {
@@ -162,7 +166,7 @@ func (m *machine) decideCalls() (progressed bool, err error) {
 	return progressed && !m.answering, nil
 }
 
-// timingRejection returns the rejection of a question that the function does not wait for.
+// timingRejection returns the rejection, too early or too late, for a question that the function is not waiting for.
 func (m *machine) timingRejection(question string) error {
 	if m.hasAsked(question) || m.run.awaited == nil || m.isClosing() {
 		return replies.Passing(fleet.Reject(replies.TooLate, "the run has stopped waiting for this call"))
@@ -170,11 +174,13 @@ func (m *machine) timingRejection(question string) error {
 	return replies.Passing(fleet.Reject(replies.TooEarly, "the run does not take this call yet"))
 }
 
+// hasAsked reports whether the run has ever reached an [Answer] for the question.
 func (m *machine) hasAsked(question string) bool {
 	return m.log.named[runlog.Name(runlog.Answer, question, 1)] != nil
 }
 
-// offer lets the function of an answer decide about a call. If that accepts it, the run goes on to its next wait.
+// offer passes a call to the decide function of an [Answer]. If decide accepts the call, the workflow function
+// continues to its next wait.
 func (m *machine) offer(answer *operation, e turn.Event) error {
 	input := json.RawMessage(record.Unpack(e.Event.Data))
 	var reply json.RawMessage
@@ -189,7 +195,7 @@ func (m *machine) offer(answer *operation, e turn.Event) error {
 	if err != nil {
 		return m.reject(e, err)
 	}
-	if err := m.saveOutcomes(); err != nil { // what came before must not be lost with the answer
+	if err := m.saveOutcomes(); err != nil { // earlier outcomes must not be lost if the answer's commit fails
 		return err
 	}
 	if err := m.turn.Questions.Answer(e, reply); err != nil {
@@ -211,7 +217,8 @@ func (m *machine) reject(e turn.Event, why error) error {
 	return nil
 }
 
-// noteDecided lets the commit with a call's reply keep it from being decided again.
+// noteDecided makes the commit that stores a call's reply also record that the call is decided. The commit removes the
+// call's event or, if that is the turn's own event, names it in the header.
 func (m *machine) noteDecided(e turn.Event) {
 	if e.Event.ID != m.eventID {
 		m.turn.Inbox.Take(e)
@@ -221,8 +228,9 @@ func (m *machine) noteDecided(e turn.Event) {
 	m.unsaved = true
 }
 
-// parkUnanswerable has a call parked that can get no reply. Only a turn that has done nothing else can park its event, so any
-// other leaves the call for a turn of its own.
+// parkUnanswerable handles a call that can get no reply, and must be parked. A turn can park only its own event, and
+// only if it has done nothing else. In that case parkUnanswerable returns refusal. Otherwise it leaves the call for a
+// later turn.
 func (m *machine) parkUnanswerable(e turn.Event, refusal error) error {
 	if e.Event.ID != m.eventID {
 		return nil
@@ -234,8 +242,8 @@ func (m *machine) parkUnanswerable(e turn.Event, refusal error) error {
 	return nil
 }
 
-// completeAnswer prepares a commit that has a reply. It returns why the run is parked if what follows from the answer has
-// failed, since the reply must not be stored then.
+// completeAnswer stages the display for a commit that contains a reply. If the run must be parked for something that
+// followed the answer, it returns the reason, and the reply must not be stored.
 func (m *machine) completeAnswer() error {
 	if m.parkErr == nil && m.run != nil && !m.run.isDisplayStaged {
 		m.parkErr, m.run.isDisplayStaged = m.stageDisplay(), true

@@ -31,8 +31,8 @@ func AsTheyEnd[F Awaitable](r *Run, name string, futures ...F) iter.Seq2[int, F]
 			operations[i].noteAwaited()
 		}
 		for i := range r.orderOfEnds(name, operations) {
-			// A future is still open here after a cancellation, or if an operator has retried its step. In the
-			// latter case the run may have stored what follows, and a strict replay has to come to that before it waits.
+			// A future is still open here after a cancellation, or if an operator has retried its step. After a retry,
+			// the journal may already hold later entries, and a strict replay must reach those before it waits.
 			mayWait := !r.isStrict() || r.firstUnreached() == nil
 			if o := operations[i]; o.Open() && mayWait && !r.scout.skips(o) {
 				r.waitFor(o)
@@ -68,8 +68,8 @@ func (r *Run) orderOfEnds(name string, operations []*operation) iter.Seq[int] {
 	}
 }
 
-// nextToEnd waits for the first of a field to end. It returns nil if the journal gets no further order, because the
-// run is cancelled or this is a scout.
+// nextToEnd waits until one of the operations in rest has ended, and returns its entry. It returns nil if no further
+// winner will be recorded, because the run is cancelled or this is a scout's dry run.
 func (r *Run) nextToEnd(name string, rest *pendingSet) *runlog.Entry {
 	race, _ := r.declare(runlog.First, name)
 	if r.scout.skips(race) {

@@ -67,14 +67,16 @@ func SpawnAs[In, Out any](r *Run, name string, child *fleet.Method[In, Out], id 
 	return request(r, runlog.Child, name, child, id, in)
 }
 
+// requireID parks the run if id is not a valid execution id.
 func (r *Run) requireID(kind runlog.Kind, name, id string) {
-	// A scout may have made the id from a zero value, and a cancelled run sends nothing to it.
+	// A dry run may have built the id from a zero value, and a cancelled run sends nothing to it.
 	if r.enter() && !r.dry && !r.m.header.Cancelled {
 		r.require(string(kind), name, r.m.turn.Calls.CheckID(id))
 	}
 }
 
-// request declares a child or a call. id is "" for a child whose id follows from its key.
+// request declares a child or a call, and queues it unless it was already sent. id is "" for a child whose id is
+// derived from its key.
 func request[In, Out any](r *Run, kind runlog.Kind, name string, method *fleet.Method[In, Out], id string, in In) *Future[Out] {
 	if method == nil {
 		r.require(string(kind), name, errNoWorkflow)
@@ -94,7 +96,7 @@ func request[In, Out any](r *Run, kind runlog.Kind, name string, method *fleet.M
 	o.to = effects.Address{Definition: to.Definition, ID: id, Kind: to.Kind}
 	_, expectsNothing := any((*Out)(nil)).(*struct{})
 	o.mayAsk = to.IsQuestion() || !expectsNothing && to.Kind != fleet.Start
-	// A request that was cancelled before it was sent keeps its input, since reopenLosers may send it after all.
+	// A request that was cancelled before it was sent still needs its input, because reopenLosers may send it later.
 	if o.State == runlog.Waiting || o.State == runlog.Cancelled && o.Event == "" {
 		o.input = turn.Input{JSON: input, IsTyped: record.HasFields(in)}
 	}
@@ -105,7 +107,8 @@ func request[In, Out any](r *Run, kind runlog.Kind, name string, method *fleet.M
 	return &Future[Out]{o}
 }
 
-// declareRequest is [Run.declare] for a child or call, which must not be taken for another of its name.
+// declareRequest is [Run.declare] for a child or call. It also compares digest with the stored digests, so that
+// requests with the same name do not get each other's results.
 func (r *Run) declareRequest(kind runlog.Kind, name, digest string) *operation {
 	if r.isStrict() && r.enter() {
 		r.requireOwnInput(kind, name, digest)
@@ -135,9 +138,10 @@ func requestDigest(name, id string, input json.RawMessage) string {
 	return strconv.FormatUint(digest(label, string(input), 8), 36)
 }
 
+// isRequest reports whether an entry is a child or a call.
 func isRequest(e *runlog.Entry) bool { return e.Kind == runlog.Child || e.Kind == runlog.Call }
 
-// sendRequest lets the next commit start a child or send a call.
+// sendRequest adds the start of a child, or a call, to the next commit.
 func (m *machine) sendRequest(o *operation) error {
 	key := m.keyPrefix + o.Name
 	if o.Kind == runlog.Call {
@@ -157,7 +161,7 @@ func (m *machine) sendRequest(o *operation) error {
 	return nil
 }
 
-// takeReply ends the call that an event replies to, if the run still waits for that.
+// takeReply ends the call to which an event replies, if that call is still unanswered.
 func (m *machine) takeReply(e turn.Event) {
 	if call := m.log.calls[record.RepliedCall(&e.Event)]; call != nil {
 		m.endCall(call, replies.Sent(&e.Event))
@@ -170,8 +174,8 @@ func (m *machine) takeReply(e turn.Event) {
 // endCall ends a call's entry with its reply. If the handler has succeeded without a value, the entry succeeds with an
 // empty value, and Await turns that into errNoValue where the caller expects a value.
 func (m *machine) endCall(call *runlog.Entry, r replies.Result) {
-	// The function has cancelled the future, and has got its error then. Note only that the call can no longer take
-	// effect.
+	// The function has cancelled the future, whose error is already recorded. Record only that the call can no longer
+	// take effect.
 	if call.Withdrawn {
 		m.log.markCallSettled(call)
 		return
@@ -191,16 +195,16 @@ func (m *machine) endCall(call *runlog.Entry, r replies.Result) {
 
 var errNoValue = errors.New("the handler does not reply: it was not set with OnCall")
 
-// A reply normally comes as an event. But a process that dies just after it has dropped a call only stores the
-// reply, and a call may be deleted. So a run also polls ("looks") for replies, each time that a call's
-// age has doubled.
+// A reply normally arrives as an event. But a process that dies just after it has dropped a call only stores the reply,
+// and a call may be deleted. So a run also polls for replies, each time that a call's age has doubled.
 const (
+	// firstPoll is the age of a call at the first poll.
 	firstPoll = time.Minute
 	// auditFrom is the age from which a poll also checks whether a call is lost. That check searches the backlog.
 	auditFrom = time.Hour
 )
 
-// nextPoll returns when a run looks for replies, or 0.
+// nextPoll returns when the run next polls for replies, or 0 if it has no reason to.
 func (m *machine) nextPoll() (at int64) {
 	for _, call := range m.log.calls {
 		if call.Open() {
@@ -210,8 +214,8 @@ func (m *machine) nextPoll() (at int64) {
 	return earlier(at, m.nextCheck())
 }
 
-// pollReplies ends the calls that have a stored reply, or will never get one. With thorough, as after an operator's
-// Resume, it polls before the time is due, and checks for lost calls whatever their age.
+// pollReplies ends the calls that have a stored reply, or will never get one. If thorough is true, as after an
+// operator's Resume, it polls even if no poll is due, and checks for lost calls whatever their age.
 func (m *machine) pollReplies(thorough bool) error {
 	now := time.Now().UnixMicro()
 	if next := m.nextPoll(); next == 0 || next > now && !thorough {
@@ -232,8 +236,8 @@ func (m *machine) pollReplies(thorough bool) error {
 	if err != nil {
 		return err
 	}
-	// A reply that travels as an event is not stored, so its call seems lost while that event waits behind this
-	// turn's. Take all waiting events before giving up any call.
+	// A reply that is sent as an event is not stored, so its call seems lost while that event waits behind the turn's
+	// own. Take all waiting events before treating any call as lost.
 	for all := !slices.ContainsFunc(results, func(r replies.Result) bool { return r.State == replies.Lost }); !all; {
 		var events []turn.Event
 		if events, all, err = m.turn.Inbox.Later(turn.Search); err != nil {
@@ -250,10 +254,10 @@ func (m *machine) pollReplies(thorough bool) error {
 	return nil
 }
 
-// applyPollResult deals with what a look has found out about a call.
+// applyPollResult ends a call that a poll has found answered or lost, and warns of a call that is parked.
 func (m *machine) applyPollResult(call *runlog.Entry, r replies.Result) error {
 	switch {
-	case !call.IsUnanswered(): // its reply has come meanwhile
+	case !call.IsUnanswered(): // the reply has arrived since the poll
 	case r.State == replies.Answered, r.State == replies.Lost:
 		m.endCall(call, r)
 		return m.saveIfLarge()

@@ -134,6 +134,7 @@ func definedBy(v any) *workflow {
 	return w
 }
 
+// check replays one run without storing anything. It returns an error only if the run could not be read.
 func (w *workflow) check(ctx context.Context, id string) (Finding, error) {
 	x, h, entries, err := w.readSteady(ctx, id)
 	switch {
@@ -179,7 +180,7 @@ func (w *workflow) check(ctx context.Context, id string) (Finding, error) {
 			found.Anew = append(found.Anew, e.Name)
 		}
 	}
-	if found.Err == nil && len(found.Anew) > 0 { // the replay has stopped at the first
+	if found.Err == nil && len(found.Anew) > 0 { // the replay has stopped at the first new step, so a scout finds the others
 		ahead := newMachine().explore(nil)
 		found.Err = ahead.scout.misfit
 		for _, name := range ahead.scout.newSteps[:ahead.scout.newStepsBehind] {
@@ -202,7 +203,7 @@ func (w *workflow) check(ctx context.Context, id string) (Finding, error) {
 	return found, nil
 }
 
-// errEarlyEnd returns an error if the function has returned without coming to something that the run waits for.
+// errEarlyEnd returns an error if the function has returned without reaching an entry that the run is waiting for.
 func (r *Run) errEarlyEnd() error {
 	for _, e := range r.m.log.entries {
 		if e.IsAwaited() && r.declared[e.Name] == nil {
@@ -212,7 +213,8 @@ func (r *Run) errEarlyEnd() error {
 	return nil
 }
 
-// readSteady reads a run again if it has moved meanwhile, since rows of its journal may be newer than its header.
+// readSteady reads a run's execution, header and journal. If the run changes meanwhile, the journal's rows may be newer
+// than the header, so it reads again, up to five times in all.
 func (w *workflow) readSteady(ctx context.Context, id string) (x *store.Execution, h runlog.Header, entries []*runlog.Entry, err error) {
 	s := w.process.Store.Sync()
 	if x, err = s.Load(ctx, id); err != nil {
@@ -226,14 +228,15 @@ func (w *workflow) readSteady(ctx context.Context, id string) (x *store.Executio
 		now, failure := s.Load(ctx, id)
 		if failure != nil {
 			return nil, h, nil, failure
-		} else if now.Version == x.Version || tries == 5 { // then it is busy, and its older entries do not change
+		} else if now.Version == x.Version || tries == 5 { // after five tries the run is busy, but its older entries do not change
 			return x, h, entries, err
 		}
 		x = now
 	}
 }
 
-// idleTurn has the methods that a function calls by itself. Nothing that they are given is stored.
+// idleTurn is the turn in which [Check] replays a run. It implements only the methods that the workflow function's
+// goroutine calls, and stores nothing.
 type idleTurn struct {
 	turn.Journal
 	turn.Steps

@@ -26,16 +26,18 @@ func (r *Run) Finally(name string, do func(ctx context.Context, key string) erro
 	r.register(name, do, true, opts)
 }
 
-// maxRecordedCancelErrors is after how many errors of cancellation the journal no longer lists what is refused.
+// maxRecordedCancelErrors is how often a function may get ErrCancelled before its further cancelled operations are no
+// longer added to the journal.
 const maxRecordedCancelErrors = 100
 
-// cancelsWithoutEntry reports whether a new operation gets ErrCancelled without an entry, because the function has
-// ignored many such errors. Otherwise it tells operators of a step that is about to get it.
+// cancelsWithoutEntry reports whether a new operation gets ErrCancelled without a journal entry, because the function
+// has already ignored many such errors. It also logs a warning for each step that a cancelled run skips. If the
+// function keeps adding compensations or effects far beyond the journal's limit, cancelsWithoutEntry ends the function.
 func (r *Run) cancelsWithoutEntry(kind runlog.Kind, name string) bool {
 	if !r.sawCancel || !r.m.isClosing() || kind == runlog.Change {
 		return false
 	}
-	if runsWhileClosing(kind) { // it is never left out
+	if runsWhileClosing(kind) { // such an operation always needs its entry
 		if r.cancelErrors > maxRecordedCancelErrors && len(r.m.log.named) >= r.m.MaxSteps+closingSteps {
 			r.endCancelled()
 		}
@@ -47,7 +49,8 @@ func (r *Run) cancelsWithoutEntry(kind runlog.Kind, name string) bool {
 	return r.cancelErrors > maxRecordedCancelErrors
 }
 
-// countCancelError ends a function that ignores ErrCancelled for ever, as if it had returned that.
+// countCancelError counts an ErrCancelled that the function is about to get. It ends a function that keeps ignoring the
+// error.
 func (r *Run) countCancelError() {
 	r.cancelErrors++
 	if r.m.isClosing() && r.cancelErrors > r.m.MaxSteps+closingSteps {
@@ -55,12 +58,13 @@ func (r *Run) countCancelError() {
 	}
 }
 
+// endCancelled ends the function's goroutine as if the function had returned ErrCancelled.
 func (r *Run) endCancelled() {
 	r.failure, r.unwinding = runlog.NewError(ErrCancelled), true
 	runtime.Goexit()
 }
 
-// abortIfUnwinding keeps a deferred call from adding a step while a panic or runtime.Goexit is about to park the run.
+// abortIfUnwinding parks the run if a deferred call tries to add a step during a panic or runtime.Goexit.
 func (r *Run) abortIfUnwinding(stack *callStack) {
 	switch cause, site := unwoundBy(stack.callers()); cause {
 	case "runtime.Goexit":
@@ -74,8 +78,9 @@ func (r *Run) abortIfUnwinding(stack *callStack) {
 	}
 }
 
-// unwoundBy returns the function of the runtime that runs one of callers as a deferred call, if any, and the
-// application's line that led to it, as a stack trace has it.
+// unwoundBy finds out whether callers include a deferred call that runs during a panic or runtime.Goexit. If so, cause
+// is the name of that runtime function, and site is the application's file and line that led to it, as a stack trace
+// prints them. Otherwise both are "".
 func unwoundBy(callers []uintptr) (cause, site string) {
 	for _, pc := range callers {
 		switch name := functionAt(pc - 1); {
@@ -102,10 +107,11 @@ var panicFunction = func() (name string) {
 	panic("flow: looking for the function that panics")
 }()
 
-// functions holds names by address. Each new step asks for them, and the runtime builds that of a generic function anew each time.
+// functions caches function names by program counter. Each new step needs them, and the runtime builds the name of a
+// generic function again for each request.
 var functions sync.Map
 
-// functionAt returns the name of a function, or "".
+// functionAt returns the name of the function that contains pc, or "".
 func functionAt(pc uintptr) string {
 	name, found := functions.Load(pc)
 	if !found {

@@ -29,16 +29,16 @@ func (r *Run) ContinueAsNew(in any) error {
 	return continuation{turn.Input{JSON: input, IsTyped: record.HasFields(in)}}
 }
 
-// continuation is the error that carries the next input from the function to Run.call.
+// continuation is the error that carries the next input from the function to [Run.call].
 type continuation struct{ input turn.Input }
 
 func (continuation) Error() string { return "the run continues as new" }
 
-// continueAsNew ends the turn with a new journal, which has only the next input and the unread messages. The run's
-// timer is set to now, and brings the next turn.
+// continueAsNew ends the turn with a new journal, which holds only the next input and the unread messages. The run's
+// timer is set to now, and starts the next turn.
 func (m *machine) continueAsNew() error {
-	// Store the outcomes of steps first. The commit with the new journal lacks them, so nothing could rescue them if
-	// that commit were refused.
+	// Store the outcomes of steps first. The commit with the new journal lacks them, so they would be lost if that
+	// commit were refused.
 	if err := m.saveOutcomes(); err != nil {
 		return err
 	}
@@ -53,11 +53,11 @@ func (m *machine) continueAsNew() error {
 			next.add(new(*e))
 		}
 	}
-	// The prefix of the keys is derived from Start, so the old prefix as Start gives the next round keys of its own.
+	// The key prefix is derived from Start. Using the old prefix as Start gives the new journal its own keys.
 	h := runlog.Header{Start: strings.TrimSuffix(m.keyPrefix, "/"), Entries: len(next.entries), Wake: time.Now().UnixMicro()}
 	m.setVersion(&h)
 	h.Mail, h.Holding, h.Position = old.Mail, old.Holding, old.Position
-	// This machine has the old journal. Without a stamp it is not kept in memory.
+	// This machine still has the old journal. Clearing the stamp prevents it from staying in memory.
 	m.header.Stamp = ""
 	return m.turn.Journal.Continue(h, next.takeChanged())
 }

@@ -34,7 +34,8 @@ func (r *Run) Publish(name, target string, data any) {
 	r.addEffect(runlog.Publish, name, func(s *effects.Step) { s.Publish(target, data) })
 }
 
-// addEffect adds something to the commit that stores its entry as done.
+// addEffect implements Exec and Publish. add puts the effect into the same commit that marks its journal entry as done,
+// so a replay cannot repeat the effect. A cancelled run may drop an effect that the database refuses: see [Run.Exec].
 func (r *Run) addEffect(kind runlog.Kind, name string, add func(*effects.Step)) {
 	o, _ := r.declare(kind, name)
 	if o.State == runlog.Done || o.isDetached || r.dry {
@@ -53,7 +54,7 @@ func (r *Run) addEffect(kind runlog.Kind, name string, add func(*effects.Step)) 
 	mayOmit := group == runlog.ForwardEffects || m.wasParked || m.header.CancelledTwice
 	omitsIfRefused := m.header.Cancelled && mayOmit
 	if err != nil && omitsIfRefused {
-		m.header.Omits = group // what follows may rest on it
+		m.header.Omits = group // later effects may depend on this one
 		r.omit(o, err)
 		return
 	}
@@ -64,15 +65,16 @@ func (r *Run) addEffect(kind runlog.Kind, name string, add func(*effects.Step)) 
 	}
 }
 
-// saveSQLOfStep commits a step's statements before the function asks for an effect, since the run's own SQL must not meet that
-// step's settings. It does so before a Publish too, which has to stay in one commit with an Exec that follows it.
+// saveSQLOfStep commits a step's pending statements before the function adds an effect, because the run's own SQL must
+// not run under that step's settings. It also commits before a Publish, which must share a commit with an Exec that
+// follows it.
 func (r *Run) saveSQLOfStep() {
 	m := r.m
 	if !m.turn.Steps.HasSQLOfStep() {
 		return
 	}
 	m.saveErr = m.save()
-	// What the function does about the step's outcome still has to be stored before it waits.
+	// The function's reaction to the step's outcome must still be stored before the run waits.
 	m.unsaved = true
 	if m.saveErr != nil {
 		r.abort(m.saveErr)
@@ -81,9 +83,10 @@ func (r *Run) saveSQLOfStep() {
 
 var errRefusedCommit = errors.New("the run was cancelled, and this or an effect beside it was refused")
 
-// effectsGroup returns the narrowest selection that has an effect which the function asks for now.
+// effectsGroup returns the narrowest group that includes an effect which the function adds now. Once the function has
+// received ErrCancelled, its effects count as compensations, which only AllEffects includes.
 func (r *Run) effectsGroup() runlog.Effects {
-	last := r.declared[r.failedStep] // a child that was cancelled with the run has failed
+	last := r.declared[r.failedStep] // a child that was cancelled with the run has the state Failed
 	if r.sawCancel {
 		return runlog.AllEffects
 	}
@@ -94,14 +97,14 @@ func (r *Run) effectsGroup() runlog.Effects {
 	return runlog.ForwardEffects
 }
 
-// omit lets a cancelled run go on without an effect.
+// omit records an effect of a cancelled run as failed, so that the run continues without it.
 func (r *Run) omit(o *operation, why error) {
 	r.lacksEffect = true
 	r.m.log.fail(o.Entry, runlog.NewError(why))
 	r.m.turn.Worker.Warn("an Exec or Publish of a cancelled run was refused, so the run continues without it", fmt.Errorf("%s %q: %w", o.Kind, o.Name, why))
 }
 
-// runsWhileClosing reports whether entries of a kind take effect also in a run that is cancelled or has failed.
+// runsWhileClosing reports whether entries of this kind take effect even in a run that is cancelled or has failed.
 func runsWhileClosing(kind runlog.Kind) bool {
 	return kind == runlog.Undo || kind == runlog.Exec || kind == runlog.Publish
 }

@@ -19,19 +19,23 @@ func (m *machine) hasReturned() bool {
 	})
 }
 
-// The way of a cancellation: Fleet.Cancel stores an urgent event. If no turn is under way, that event gets a turn, in
-// which deliver calls cancel. Otherwise the scheduler has the executor look at the inbox (Interrupt in package runs),
-// which closes the turn's Cancelled channel, and wait calls cancel. The function then gets ErrCancelled from its waits.
-// Once the function has returned, conclude waits for the children and withdrawn calls, and queues the compensations.
+// The path of a cancellation:
+//
+//  1. Fleet.Cancel stores an urgent event.
+//  2. If no turn is in progress, that event gets a turn, in which deliver calls cancel. Otherwise the scheduler makes
+//     the executor read the inbox (Interrupt in package runs). That closes the turn's Cancelled channel, and wait
+//     calls cancel.
+//  3. The function gets ErrCancelled from its waits.
+//  4. Once the function has returned, conclude waits for the children and withdrawn calls, and queues the compensations.
 
-// cancel ends all that the function could wait for, except the children and calls that have to end first. The journal
-// records which entries were cancelled, so each replay meets the cancellation at the same steps.
+// cancel ends every operation that the function could wait for, except the children and calls whose ends the run must
+// await. The journal records which entries were cancelled, so each replay gets the cancellation at the same steps.
 func (m *machine) cancel() error {
 	if m.isClosing() {
 		return nil
 	}
-	// The run was about to be parked. Drop the function's state, so that a replay finds out whether the reason
-	// outlasts the cancellation.
+	// The run was about to be parked. Drop the function's state, so that a replay finds out whether the reason still
+	// applies after the cancellation.
 	if m.parkErr != nil {
 		m.run.unwind()
 		m.run = nil
@@ -71,18 +75,18 @@ func (m *machine) cancelOpen() error {
 	return nil
 }
 
-// conclude takes a run towards its end after its function has returned. drive calls it until it reports finished, and
-// executes in between what it has queued.
+// conclude moves a run towards its end after its function has returned. drive calls it until it reports finished, and
+// executes the queued steps between the calls.
 //
-// A run that succeeds finishes the steps that nobody has awaited, and then those of Finally. A run that fails ends its
-// work, waits for its children and calls, and then executes all its compensations, one at a time.
+// A run that succeeds finishes the steps that were never awaited, and then the steps of Finally. A run that fails ends
+// its work, waits for its children and calls, and then executes all its compensations, one at a time.
 func (m *machine) conclude() (finished bool, err error) {
 	r := m.run
 	succeedsWithoutEffect := r.failure == nil && r.lacksEffect
 	continuesTooLate := r.next != nil && m.isClosing()
 	if succeedsWithoutEffect || continuesTooLate {
 		r.next, r.failure = nil, runlog.NewError(ErrCancelled)
-		// The request to cancel may have come during a step of Finally, when the run was concluded as a success.
+		// The request to cancel may have arrived during a step of Finally, after the run was concluded as a success.
 		r.concluded = false
 	}
 	if r.failure == nil && m.header.Failure == nil {
@@ -132,22 +136,23 @@ func (m *machine) conclude() (finished bool, err error) {
 
 var errEarlierChildren = errors.New("neither a mend nor a restart begins them again")
 
-// warnOfEarlierChildren reports that a failure cancels children which the journal lacks.
+// warnOfEarlierChildren logs a warning if a failure cancels children from before ContinueAsNew, which the journal
+// lacks.
 func (m *machine) warnOfEarlierChildren() {
 	if m.turn.Children.RunningChildren() > len(m.log.children) {
 		m.turn.Worker.Warn("a run that fails cancels its children from before ContinueAsNew", errEarlierChildren)
 	}
 }
 
-// ignoresPanic reports whether a function that has panicked counts as cancelled, instead of parking the run. Code
-// behind the panic might register further compensations, so this takes an operator's second request to cancel. The
-// function must also have come to every step that the journal has.
+// ignoresPanic reports whether a function that has panicked counts as cancelled, instead of parking the run. The code
+// after the panic might register further compensations, so this requires an operator's second request to cancel. The
+// function must also have reached every step in the journal.
 func (r *Run) ignoresPanic(fault error) bool {
 	_, panicked := errors.AsType[*actor.PanicError](fault)
 	return panicked && r.m.header.CancelledTwice && r.lastUnreached() == 0
 }
 
-// queueUndo lets the last open compensation that is wanted run next, and reports whether there is one.
+// queueUndo queues the last open compensation for which wanted is true, and reports whether there is one.
 func (r *Run) queueUndo(wanted func(*operation) bool) bool {
 	for _, undo := range slices.Backward(r.undos) {
 		if undo.Open() && wanted(undo) {
@@ -158,11 +163,11 @@ func (r *Run) queueUndo(wanted func(*operation) bool) bool {
 	return false
 }
 
-// reopenCancelled reopens the entries that the run's failure has cancelled, so that an operator's retry can go on with
-// them. Waits keep their deadlines. A step or child that has lost in First stays cancelled, since it may be what the
-// winner was to prevent.
+// reopenCancelled reopens the entries that the run's failure has cancelled, so that an operator's retry can continue
+// with them. Waits keep their deadlines. A step or child that has lost in First stays cancelled, because the winner may
+// have been meant to prevent it.
 func (m *machine) reopenCancelled() {
-	m.run.queue = nil // the run stands at the step that has failed, not at these
+	m.run.queue = nil // the run's position is the failed step, not a queued one
 	for _, o := range m.run.declared {
 		isWait := o.Kind == runlog.Sleep || o.Kind == runlog.Receive
 		if o.State == runlog.Cancelled && (!o.raced || isWait) {
@@ -188,6 +193,7 @@ func (r *Run) reopenLosers(awaited *operation) {
 	}
 }
 
+// finish makes the run's last commit, or continues the run as new.
 func (m *machine) finish() error {
 	if m.run.next != nil {
 		return m.continueAsNew()
@@ -198,7 +204,8 @@ func (m *machine) finish() error {
 	return m.turn.Journal.Finish(m.lastHeader(), m.takeChanged(), m.run.result)
 }
 
-// mayRepeat reports whether a step has not succeeded, and the function has begun nothing since it saw that.
+// mayRepeat reports whether the named step can run again without invalidating the journal. The step must have failed or
+// been cancelled, must not be a candidate of First, and the function must have declared nothing since it got the error.
 func (r *Run) mayRepeat(name string) bool {
 	o := r.declared[name]
 	if o == nil || o.Kind != runlog.Step || o.raced {
@@ -209,10 +216,10 @@ func (r *Run) mayRepeat(name string) bool {
 	return isUnsuccessful && isLastSeen
 }
 
-// retry lets a failed run go on from a step, and from those that have failed together with it.
+// retry reopens the step at which a run has failed, and the steps that failed together with it.
 func (m *machine) retry(from *runlog.Entry) error {
 	dry := m.dryRun(nil, nil)
-	if len(dry.declared) == len(m.log.named) { // otherwise the code has changed, and does not tell
+	if len(dry.declared) == len(m.log.named) { // otherwise the code has changed, and the dry run is unreliable
 		for name, o := range dry.declared {
 			if dry.mayRepeat(name) {
 				m.log.resetAttempts(o.Entry)
@@ -224,8 +231,8 @@ func (m *machine) retry(from *runlog.Entry) error {
 	return m.revertDisplay()
 }
 
-// canRetry reports whether an operator may retry the failed run from a step. That is sound only if the step's failure
-// has had no consequence that a retry cannot take back.
+// canRetry reports whether an operator may retry the failed run from the named step. That is sound only if a retry can
+// revert every consequence of the step's failure.
 func (m *machine) canRetry(name string) bool {
 	if !m.run.mayRepeat(name) || m.header.Cancelled || m.log.undos > 0 {
 		return false

@@ -46,10 +46,12 @@ func (e *StepError) Error() string { return fmt.Sprintf("step %q: %v", e.Step, e
 // Unwrap returns Err.
 func (e *StepError) Unwrap() error { return e.Err }
 
-// mistake is an error inside a step that is the program's, so it parks the run.
+// mistake marks an error inside a step as a bug in the program. It parks the run, and the step is not retried. Journals
+// store the names of error types, so this type must not be renamed.
 type mistake struct{ error }
 
-// storedError is the error of an entry. An Is method cannot be stored, so the journal gets its answers.
+// storedError is the error of a journal entry, as the function receives it. The original error's Is method cannot be
+// stored, so its answers are recorded in the journal.
 type storedError struct {
 	seen *runlog.Error
 	of   *operation
@@ -58,8 +60,9 @@ type storedError struct {
 func (e *storedError) Error() string { return e.seen.Text }
 func (e *storedError) Unwrap() error { return e.seen }
 
-// As finds nothing itself: the error that it wraps does. It warns of a type that the journal lacks, and parks the run if
-// the type has changed, since the function would take another branch than before.
+// As always returns false, so that errors.As continues with the wrapped error. It warns if the journal could not store
+// the target's type. It parks the run if that type has changed, because the function would take a different branch than
+// before.
 func (e *storedError) As(target any) bool {
 	t, r := reflect.TypeOf(target).Elem(), e.of.run
 	if !isCalledBy((*Run).call) || !r.executing.Load() || r.unwinding {
@@ -74,6 +77,7 @@ func (e *storedError) As(target any) bool {
 	return false
 }
 
+// Is reports whether the original error's Is method matches target, and records a match in the journal for replays.
 func (e *storedError) Is(target error) bool {
 	learned, r := e.seen.Learn(target), e.of.run
 	if learned == nil {

@@ -19,7 +19,7 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// runningAttempt is an attempt of a step that is under way. It has nothing to do with a [store.Execution].
+// runningAttempt is an attempt of a step that is executing.
 type runningAttempt struct {
 	ctx   *stepContext
 	scope scope
@@ -27,7 +27,8 @@ type runningAttempt struct {
 	hung  bool // the step has ignored its deadline
 }
 
-// scope is the parent of an attempt's context. One with a deadline cannot be cancelled with a cause, but it inherits that.
+// scope is the parent of an attempt's context. A context with a deadline cannot be cancelled with a cause, but it
+// inherits the cause from its parent.
 type scope struct {
 	ctx    context.Context
 	cancel context.CancelCauseFunc
@@ -50,17 +51,17 @@ func (x runningAttempt) cancelUnlessStarted() {
 	}
 }
 
-// outcome is how an attempt has ended.
+// outcome is the result of an attempt, or a cursor that an executing attempt sends to the machine.
 type outcome struct {
 	step        *operation
 	value       json.RawMessage
-	asked       *store.Commit // what the step has asked for through its context, or nil
+	asked       *store.Commit // the writes that the step has requested through its context, or nil
 	failure     attempt.Failure
-	interrupted bool    // the step's context was cancelled, so a failure counts as no attempt
+	interrupted bool    // the step's context was cancelled, so a failure does not count as an attempt
 	report      *report // a cursor to store, from an attempt that has not ended; nil in a real outcome
 }
 
-// longTurn is how long a turn goes on starting steps. After that time the turn ends between two steps, so that the
+// longTurn is how long a turn may keep starting steps. After that time the turn ends between two steps, so that the
 // run's other events and other runs get a worker.
 const longTurn = 5 * time.Second
 
@@ -73,9 +74,9 @@ func (m *machine) mayStart() bool {
 	return len(m.executing) > 0 || hasTimeLeft
 }
 
-// launch starts the children and steps that are due. A commit goes before each step. That commit stores the results on
-// which the step depends, and proves that no other process has moved the run. Only a step with [WithSharedCommit] may
-// start without that commit.
+// launch starts the children and steps that are due. It commits before it starts a step. That commit stores the results
+// on which the step depends, and proves that no other process has changed the run. Only a step with [WithSharedCommit]
+// may start without that commit.
 func (m *machine) launch() error {
 	if err := m.spawnChildren(); err != nil || !m.mayStart() {
 		return err
@@ -105,7 +106,7 @@ func (m *machine) launch() error {
 	if err != nil {
 		return err
 	}
-	if !mayStart { // the turn ends, and the next one starts them
+	if !mayStart { // this turn ends, and the next one starts the steps
 		for _, o := range due {
 			m.log.set(o.Entry, runlog.Waiting)
 		}
@@ -136,10 +137,11 @@ func (m *machine) startAttempt(o *operation, isParallel bool) {
 	m.executing[o.Entry] = x
 }
 
-// errStepCancelled is the cause with which a step's context ends if the run no longer wants the step.
+// errStepCancelled is the cause with which a step's context ends if the run no longer needs the step.
 var errStepCancelled = fmt.Errorf("%w: %w", context.Canceled, ErrCancelled)
 
-// takeScope returns the one that an earlier attempt of the turn has left, or else a new one, which takes five allocations.
+// takeScope returns the scope that an earlier attempt of this turn has left unused, or else a new scope. Reuse saves
+// five allocations.
 func (m *machine) takeScope() (s scope) {
 	s, m.spareScope = m.spareScope, scope{}
 	if s.ctx == nil {
@@ -148,8 +150,8 @@ func (m *machine) takeScope() (s scope) {
 	return s
 }
 
-// spawnChildren starts children and sends calls, and then leaves only open steps in the queue. If a request has to
-// wait for the end of an upgrade, it sets m.parking and leaves the queue as it is.
+// spawnChildren starts children and sends calls, and then leaves only open steps in the queue. If a request has to wait
+// for the end of an upgrade, it sets m.parkErr and leaves the queue as it is.
 func (m *machine) spawnChildren() error {
 	for _, o := range m.run.queue {
 		if isRequest(o.Entry) && o.State == runlog.Waiting {
@@ -176,8 +178,8 @@ func (m *machine) isExecuting(o *operation) bool {
 
 var errExited error = mistake{errors.New("the step has ended its goroutine")}
 
-// execute is the goroutine of one attempt of a step. It must not be inlined, since Run.enter looks for it on the
-// stack.
+// execute is the goroutine of one attempt of a step. It must not be inlined, because [Run.enter] searches the stack for
+// it.
 //
 //go:noinline
 func execute(ctx *stepContext, within turn.Attempt) {
@@ -194,8 +196,9 @@ func execute(ctx *stepContext, within turn.Attempt) {
 	}
 }
 
-// executeInParallel is execute for a step that runs beside others of its run. The run has only one worker for them all, so
-// each step first waits until the CPU has room for it. That wait uses neither an attempt nor the step's timeout.
+// executeInParallel is execute for a step that runs concurrently with other steps of its run. They all share one
+// worker, so each step first waits until the CPU has room for it. That wait uses neither an attempt nor the step's
+// timeout.
 func executeInParallel(ctx *stepContext, worker turn.Worker, within turn.Attempt) {
 	notStarted := outcome{step: ctx.step, failure: attempt.Failure{Err: context.Canceled}, interrupted: true}
 	join, ok := worker.Fork(ctx)
@@ -253,20 +256,22 @@ func (m *machine) collect(o outcome) error {
 	}
 }
 
-// saveEarlierStatements commits the SQL that others have asked for, if a step's own must not share its transaction.
+// saveEarlierStatements commits the pending SQL of the run and its other steps, if the SQL in o must not share a
+// transaction with it.
 func (m *machine) saveEarlierStatements(o outcome) error {
 	if o.asked == nil || m.turn.Steps.MayAttach(o.asked) {
 		return nil
 	}
 	err := m.save()
 	if err != nil {
-		// The step still counts as executing. So saveOutcomesAfterFailedCommit receives its outcome and stores it, or abandonSteps drops it.
+		// The step still counts as executing, so its outcome must be sent again. Either saveOutcomesAfterFailedCommit
+		// stores it, or abandonSteps drops it.
 		go func(o outcome) { m.outcomes <- o }(o) // a closure over o would allocate for each step
 	}
 	return err
 }
 
-// release forgets an attempt that has ended.
+// release removes an ended attempt from m.executing, and saves its scope for reuse if possible.
 func (m *machine) release(e *runlog.Entry) {
 	x := m.executing[e]
 	x.stop()
@@ -279,11 +284,11 @@ func (m *machine) release(e *runlog.Entry) {
 	delete(m.executing, e)
 }
 
-// record notes the outcome of an attempt in the journal. A later commit stores it.
+// record puts the outcome of an attempt into the journal. A later commit stores it.
 func (m *machine) record(o outcome) {
 	e := o.step.Entry
 	m.release(e)
-	// The step may have sent the run a message this very moment, which is not delivered yet.
+	// The step may have just sent the run a message, which is not delivered yet.
 	m.deliveredUpTo = min(m.deliveredUpTo, time.Now().UnixMicro()-1)
 	if o.step.policy.SharedCommit && o.failure.Err == nil && o.asked == nil {
 		m.postponeCommit()
@@ -306,6 +311,7 @@ func (m *machine) record(o outcome) {
 	}
 }
 
+// recordFailure records a failed attempt. The step is then retried, fails permanently, or parks the run.
 func (m *machine) recordFailure(o *operation, f attempt.Failure) {
 	_, mistaken := errors.AsType[mistake](f.Err)
 	if panicked, ok := errors.AsType[*actor.PanicError](f.Err); ok {
@@ -315,7 +321,7 @@ func (m *machine) recordFailure(o *operation, f attempt.Failure) {
 	state := countFailure(o.Entry, o.policy, f)
 	isOutage := state == runlog.Parked && !mistaken && !o.policy.Halt
 	switch {
-	case isOutage && m.run.hasLost(o): // The run may never need the step, so that must not hold it up.
+	case isOutage && m.run.hasLost(o): // the run may never need the step, so retry it instead of parking
 		m.log.resetAttempts(o.Entry)
 	case mistaken, state == runlog.Parked:
 		o.Due = 0
@@ -332,12 +338,12 @@ func (m *machine) recordFailure(o *operation, f attempt.Failure) {
 	}
 }
 
-// hasLost reports whether the function has gone on with a rival of a step. r may be nil.
+// hasLost reports whether o was a candidate of [First], and the function is no longer waiting for it. r may be nil.
 func (r *Run) hasLost(o *operation) bool {
 	return r != nil && o.raced && !slices.Contains(r.awaited.choices(), o)
 }
 
-// countFailure notes a failed attempt in its entry, and returns the state that follows.
+// countFailure records a failed attempt in e, and returns the entry's next state: Waiting, Parked or Failed.
 func countFailure(e *runlog.Entry, p attempt.Policy, f attempt.Failure) runlog.State {
 	next := f.NextRow(store.InboxEntry{Attempts: e.Attempts - e.Forgiven}, time.Now(), rand.Float64())
 	e.Attempts = e.Forgiven + next.Attempts
@@ -355,13 +361,13 @@ func countFailure(e *runlog.Entry, p attempt.Policy, f attempt.Failure) runlog.S
 }
 
 // parkedAt returns the error that parks a run at a step. It quotes the step's error without wrapping it, so that the
-// fleet does not take that error for a verdict on the turn's event.
+// fleet does not mistake that error for a verdict on the turn's event.
 func parkedAt(step string, err error) error {
 	return fleet.Permanent(fmt.Errorf("step %q: %s", step, err.Error()))
 }
 
-// ifRefused returns the [turn.Effects.Refused] of a step that has succeeded. If the database refuses what the step has
-// asked for, the success has to count as a failed attempt. So e is a copy of the entry from before the success.
+// ifRefused returns the [turn.Effects.Refused] of a step that has succeeded. If the database refuses the step's writes,
+// the success must count as a failed attempt. So e is a copy of the entry from before the success.
 func ifRefused(e runlog.Entry, p attempt.Policy) func(error) (*runlog.Entry, error) {
 	return func(refusal error) (*runlog.Entry, error) {
 		switch e.State = countFailure(&e, p, fault.Classify(refusal, p)); e.State {
@@ -381,7 +387,7 @@ func (m *machine) cancelSteps(cause error) {
 	}
 }
 
-// stopSteps cancels the executing steps and waits for them. A step that succeeds all the same counts as done.
+// stopSteps cancels the executing steps and waits for them. A step that succeeds anyway counts as done.
 func (m *machine) stopSteps(cause error) error {
 	m.cancelSteps(cause)
 	for len(m.executing) > 0 {
@@ -393,9 +399,9 @@ func (m *machine) stopSteps(cause error) error {
 	return nil
 }
 
-// saveOutcomesAfterFailedCommit stores the outcomes of steps after a commit has met a conflict or was refused, so that those steps do not
-// run again. The executing steps may finish after a refusal, or while the run is suspended. Otherwise they are
-// cancelled, since another turn may already go on with the run, or the run has ended.
+// saveOutcomesAfterFailedCommit stores the outcomes of steps after a commit has conflicted or was refused, so that
+// those steps do not run again. The executing steps may finish after a refusal, or while the run is suspended.
+// Otherwise they are cancelled, because another turn may already be continuing the run, or the run has ended.
 func (m *machine) saveOutcomesAfterFailedCommit(why error) {
 	if errors.Is(why, store.ErrConflict) {
 		// The run may be suspended, so steps that still wait for the CPU are left to the next turn.
@@ -426,7 +432,8 @@ func (m *machine) saveOutcomesAfterFailedCommit(why error) {
 	}
 }
 
-// abandonSteps is stopSteps for a turn that can store nothing more.
+// abandonSteps cancels the executing steps, waits for them, and drops their outcomes. It is for a turn that can store
+// nothing more.
 func (m *machine) abandonSteps() {
 	m.cancelSteps(nil)
 	for len(m.executing) > 0 {

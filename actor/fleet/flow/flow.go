@@ -19,20 +19,20 @@ import (
 )
 
 const (
-	maxName     = 200
+	maxName     = 200     // bytes in the name of a step or message
 	maxValue    = 1 << 20 // bytes of JSON
 	maxParallel = 100     // steps of a run that execute at once
 )
 
-// workflow is a definition without its types.
+// workflow is a workflow's definition, without its type parameters.
 type workflow struct {
 	turn.Settings
 	name    string
 	fleet   *fleet.Fleet
 	process *process.Process
-	build   string // identifies this program: see build.go
-	policy  func([]fleet.Option) (attempt.Policy, error)
-	accepts func(input json.RawMessage) error
+	build   string                                       // identifies this program: see build.go
+	policy  func([]fleet.Option) (attempt.Policy, error) // resolves a step's options
+	accepts func(input json.RawMessage) error            // returns why a text cannot be the input, or nil
 	run     func(r *Run, input *runlog.Entry) (json.RawMessage, error)
 
 	inputType   reflect.Type
@@ -129,7 +129,7 @@ func encode[T any](value T) (json.RawMessage, error) {
 	return json.RawMessage(text), cmp.Or(err, checkSize(len(text)))
 }
 
-// encodeAny is encode by the type of what value holds.
+// encodeAny is encode for the dynamic type of value.
 func encodeAny(value any) (json.RawMessage, error) {
 	if value == nil {
 		return json.RawMessage("null"), nil
@@ -159,19 +159,19 @@ func checkDecodes[T any](text json.RawMessage) error {
 	return err
 }
 
-// checkStartInput returns why a text cannot be the input of a run, or nil. Beyond a text that does not decode, it refuses one
-// whose fields have other names, which would start the run on zero values.
+// checkStartInput returns why a text cannot be the input of a run, or nil. It refuses a text that does not decode, and
+// also a text whose fields have other names, which would start the run with zero values.
 func checkStartInput[T any](text json.RawMessage) error {
 	return cmp.Or(checkDecodes[T](text), statejson.CheckKnown(string(text), reflect.TypeFor[T]()))
 }
 
-// read decodes an entry's value, and returns an error if a field seems to have been renamed since the value was
-// stored.
+// read decodes an entry's value, and returns an error if a field seems to have been renamed since the value was stored.
 //
 // A step's result was written by the workflow's own type, so its text shows which fields that type had. So does a typed
-// payload, whose entry is Fitted from the beginning. Any other value from outside the run may never have had the type's
-// fields. So the first read of such a value notes the type's fields in the entry, for later reads to compare, and only
-// warns of a mismatch. The exception is the result of a child or call that [statejson.CheckKnown] refuses.
+// payload, whose entry has [runlog.Entry.Fitted] from the beginning. Any other value from outside the run may never
+// have had the type's fields. So the first read of such a value records the type's fields in the entry, for later reads
+// to compare, and only warns of a mismatch. The exception is the result of a child or call, which is an error if
+// [statejson.CheckKnown] refuses it.
 func read[T any](r *Run, e *runlog.Entry) (value T, err error) {
 	t, text := reflect.TypeFor[T](), string(e.Value)
 	if value, err = decode[T](text); err != nil || !statejson.HasFields(t) {
@@ -195,10 +195,10 @@ func read[T any](r *Run, e *runlog.Entry) (value T, err error) {
 	return value, nil
 }
 
-// maxDeclared bounds what an entry notes of a type. Beyond it, a renamed field is only logged.
+// maxDeclared is how many fields of a type an entry may record. If a type has more, a renamed field is only logged.
 const maxDeclared = 200
 
-// noteFields notes in an entry the fields of the type that has read its value. declared comes from
+// noteFields records in an entry the fields of the type that has read its value. declared comes from
 // [statejson.Declared], and is nil if the value shows those fields by itself.
 func (l *journal) noteFields(e *runlog.Entry, declared []string) {
 	switch {
@@ -211,7 +211,7 @@ func (l *journal) noteFields(e *runlog.Entry, declared []string) {
 	}
 }
 
-// decodeAlike reports whether two texts stand for the same value.
+// decodeAlike reports whether two texts decode to equal values of type T.
 func decodeAlike[T any](a, b json.RawMessage) bool {
 	x, errX := decode[T](string(a))
 	y, errY := decode[T](string(b))

@@ -7,10 +7,11 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/format/runlog"
 )
 
-// A replay ends where the run waits. This file lets [Check] look beyond that, for stored things that the code will trip over.
+// A replay ends where the run waits. This file lets [Check] continue beyond that point, to find stored entries that the
+// code will fail on later.
 
-// foresee returns why a paused run will be parked or left to another program later on, or nil. stored is a machine
-// with the same journal that no replay has changed.
+// foresee returns why a paused run will later be parked or left to other code, or nil. stored is a machine with the
+// same journal, which no replay has changed.
 func foresee(paused *Run, stored *machine) error {
 	ahead := stored.dryRun(nil, &scout{inputs: make(map[string]bool), received: make(map[string]int)})
 	if ahead.scout.misfit != nil {
@@ -33,10 +34,10 @@ func foresee(paused *Run, stored *machine) error {
 	return nil
 }
 
-// foresees reports whether the scout is that of [foresee]. s may be nil.
+// foresees reports whether the scout belongs to [foresee]. s may be nil.
 func (s *scout) foresees() bool { return s != nil && s.received != nil }
 
-// receive notes if the message that an open receive would take does not decode.
+// receive sets s.misfit if the message that the open receive o would take does not decode.
 func (s *scout) receive(o *operation) {
 	unread, taken := o.run.m.log.unread[o.message], s.received[o.message]
 	if taken == len(unread) {
@@ -48,8 +49,8 @@ func (s *scout) receive(o *operation) {
 	}
 }
 
-// movedWaits returns the open waits that now stand above a step which came before them, while their name is used
-// again further down. Such a wait takes the message or call that was meant for the later place.
+// movedWaits returns the names of the open waits that have moved above a step which used to precede them, and whose
+// name is used again later. Such a wait would take the message or call that was meant for the later use.
 func movedWaits(paused *Run, stored *machine) (names []string) {
 	passed := stored.log.entries[:min(paused.lastUnreached()+1, len(stored.log.entries))]
 	for _, wait := range paused.awaited.choices() {

@@ -22,6 +22,7 @@ func (f *Future[T]) Await() (value T, err error) {
 	return f.await()
 }
 
+// await is Await for a caller that has already checked the goroutine.
 func (f *Future[T]) await() (value T, err error) {
 	r := f.o.run
 	f.o.noteAwaited()
@@ -38,7 +39,7 @@ func (f *Future[T]) await() (value T, err error) {
 	if _, empty := any(value).(struct{}); f.o.Kind == runlog.Call && len(f.o.Value) == 0 && !empty {
 		return value, &StepError{Step: f.o.Name, Err: errNoValue}
 	}
-	value, err = read[T](r, f.o.Entry) // also the first time, so that replays see the same
+	value, err = read[T](r, f.o.Entry) // decode even the first time, so that replays get the same value
 	r.requireFit(f.o.Kind, f.o.Name, err)
 	return value, nil
 }
@@ -122,7 +123,8 @@ func (f *Future[T]) Cancel() {
 	}
 }
 
-// errFutureCancelled ends an entry as failed. The state Cancelled would tell that the run is.
+// errFutureCancelled returns the error of an entry that [Future.Cancel] has ended. Such an entry gets the state Failed,
+// because Cancelled would mean that the whole run is cancelled.
 func errFutureCancelled() *runlog.Error {
 	return &runlog.Error{Text: "the future was cancelled", Causes: []string{ErrCancelled.Error()}}
 }

@@ -10,15 +10,16 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/format/runlog"
 )
 
-// This file keeps other goroutines than the function's away from a Run.
+// This file ensures that only the workflow function's own goroutine uses a Run.
 
 var (
 	errInStep    = mistake{errors.New("flow: a Run is used inside a step")}
 	errGoroutine = mistake{errors.New("flow: a Run is used by another goroutine than its workflow's; use flow.Go for parallel steps")}
 )
 
-// enter reports whether the caller may use the run, which is parked otherwise. A step is stopped by a
-// panic. In a goroutine of the application's, that would end the process.
+// enter reports whether the caller is on the workflow function's goroutine, and so may use the run. Any other caller
+// gets the run parked. In a step, enter panics, which stops the step. In a goroutine that the application has started,
+// a panic would end the process, so enter returns false there.
 func (r *Run) enter() bool {
 	switch {
 	case r.executing.Load() && isCalledBy((*Run).call):
@@ -31,6 +32,7 @@ func (r *Run) enter() bool {
 	return false
 }
 
+// exitIfStopped ends the function's goroutine if it is being unwound, or if another goroutine has used the Run.
 func (r *Run) exitIfStopped() {
 	if !r.unwinding && r.m.misused.Load() {
 		r.fault, r.unwinding = fleet.Permanent(errGoroutine), true
@@ -45,8 +47,8 @@ func (r *Run) detached(kind runlog.Kind, name string) *operation {
 	return &operation{Entry: &runlog.Entry{Kind: kind, Name: name, State: runlog.Cancelled}, run: r, isDetached: true}
 }
 
-// isCalledBy reports whether a function that is never inlined is on the caller's stack. Goroutines have no
-// cheaper identity.
+// isCalledBy reports whether function is on the caller's stack. function must never be inlined. There is no cheaper way
+// to identify a goroutine.
 func isCalledBy(function any) bool {
 	entry := runtime.FuncForPC(reflect.ValueOf(function).Pointer()).Entry()
 	var stack [32]uintptr

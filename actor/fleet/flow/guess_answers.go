@@ -9,13 +9,20 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/format/runlog"
 )
 
-// In a lenient run, a call that has missed its Answer does not sit out a long backoff only to hear that.
+// In a lenient run, a call that has missed its Answer is rejected without waiting for a step's long backoff. For
+// example:
+//
+//	Answer("change address"); Do("ship")
+//
+// If "ship" is retried in an hour, a call of "change address" is rejected now, because no path leads back to the
+// Answer.
 
-// shortBackoff is for how long after it was sent a call waits for the attempts of steps in any case. Dry runs can miss
-// the way to an Answer, so they decide only where waiting would take long.
+// shortBackoff is how long after it was sent a call always waits for the attempts of steps. Dry runs can miss the path
+// to an Answer, so they decide only if the wait would be longer.
 const shortBackoff = 3 * time.Second
 
-// cannotBeAnsweredSoon reports whether a call would wait for a long backoff, although the function has left its Answer behind.
+// cannotBeAnsweredSoon reports whether a call would wait for a long backoff, although the function has passed its
+// Answer and is not expected to reach it again.
 func (m *machine) cannotBeAnsweredSoon(call turn.Event) bool {
 	if m.run.awaited == nil || len(m.executing) > 0 {
 		return false
@@ -25,7 +32,7 @@ func (m *machine) cannotBeAnsweredSoon(call turn.Event) bool {
 	return m.nextAttempt() > waitLimit && m.hasAsked(question) && !m.mayAskAgain(question)
 }
 
-// mayAskAgain reports whether the waiting function may come to an [Answer] of a question that it has asked before.
+// mayAskAgain reports whether the waiting function may reach another [Answer] for a question that it has asked before.
 func (m *machine) mayAskAgain(question string) bool {
 	if m.repeatsStepAround(question) {
 		return true
@@ -39,8 +46,8 @@ func (m *machine) mayAskAgain(question string) bool {
 	return slices.ContainsFunc(paths, asksAgain) || asksAgain(m.predictPathAfterFailure())
 }
 
-// repeatsStepAround reports whether the function waits for a step that it has also come to before its last Answer of a
-// question. That shows a loop, whichever result keeps it going.
+// repeatsStepAround reports whether the function is waiting for a step whose name it also used before its last Answer
+// for the question. That indicates a loop, whichever result keeps the loop running.
 func (m *machine) repeatsStepAround(question string) bool {
 	r := m.run
 	last := r.declared[runlog.Name(runlog.Answer, question, r.uses[runlog.Name(runlog.Answer, question, 1)])]

@@ -7,10 +7,15 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/format/runlog"
 )
 
-// This file notices that a lenient run has left out a step, or has mixed up its children: see build.go.
+// This file detects that a lenient run has left out a step, or has mixed up its children: see build.go. For example:
+//
+//	stored: Spawn("mail", alice); Spawn("mail", bob)
+//	now:    Spawn("mail", bob); Spawn("mail", alice)
+//
+// Each child would get the other's result, so the run is parked.
 
-// hasEffect reports whether an entry stands for something that was done or taken. A step that an operator
-// has retried does not: the fix may be to go without it.
+// hasEffect reports whether an entry represents work that was done, or a message or call that was taken. An open step
+// that an operator has retried does not count, because the fix may be to remove that step.
 func hasEffect(e *runlog.Entry) bool {
 	switch e.Kind {
 	case runlog.Receive, runlog.Answer, runlog.Exec, runlog.Publish:
@@ -20,12 +25,13 @@ func hasEffect(e *runlog.Entry) bool {
 	return isRequest(e) || e.Kind == runlog.Step && !retriedByOperator
 }
 
-// checkEnd keeps a run from succeeding on another path than its own build has stored, or without a step of Finally.
+// checkEnd stops a run that is about to succeed without a step of Finally, or without an entry that this same build has
+// stored. It also warns if a deployment seems to have renamed a step.
 func (r *Run) checkEnd() {
 	if r.dry || r.failure != nil || r.m.header.Failure != nil {
 		return
 	}
-	var dropped *runlog.Entry // by a deployment
+	var dropped *runlog.Entry // the first entry that a deployment has removed from the code
 	for _, e := range r.m.log.entries[:r.lastUnreached()+1] {
 		isOpenFinally := e.Final && e.Open() && e.Forgiven == 0
 		if isOpenFinally && r.declared[e.Name] == nil {
@@ -52,8 +58,9 @@ func errLacksFinally(e *runlog.Entry) error {
 	return fmt.Errorf("%w: it has %q from Run.Finally, which this code does not come to; to drop that step, give it an empty function", record.ErrOtherCode, e.Name)
 }
 
-// checkInput parks a run that would take a child for another one. An input that merely differs from the stored
-// one is no reason: it may hold a time or a random number, and the child has got the first.
+// checkInput parks the run if a child or call would be mistaken for another of the same name. An input that merely
+// differs from the stored one is allowed: it may hold a time or a random number, and the child already has the first
+// input.
 func (r *Run) checkInput(o *operation, digest string) {
 	collected := r.scout.collects() && r.enter()
 	if !collected && (r.dry || o.isDetached) {
@@ -68,7 +75,7 @@ func (r *Run) checkInput(o *operation, digest string) {
 	}
 	const fix = "put what tells them apart into the names, make what is random in a step, or use Run.Changed"
 	switch duplicate := r.m.log.digests[o.digest]; {
-	case o.Digest == "" && o.State != runlog.Waiting: // release 0.3 has started it
+	case o.Digest == "" && o.State != runlog.Waiting: // release 0.3 started it, and stored no digest
 	case duplicate != nil && !r.sharesInput(o, duplicate):
 		r.require(string(o.Kind), o.Name, fmt.Errorf("it now has the input of %q; %s", duplicate.Name, fix))
 	case o.Digest == "":

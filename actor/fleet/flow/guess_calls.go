@@ -6,10 +6,14 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/format/runlog"
 )
 
-// A closing lenient run withdraws only the calls that a compensation may be about. For the others, such as a
-// notice that the function never awaits, the run only stops waiting, and they take effect.
+// A closing lenient run withdraws only the calls that a compensation might undo. It stops waiting for the others, which
+// still take effect. For example:
+//
+//	Call("notify"); Undo("refund"); Call("charge").Await()
+//
+// If the run is cancelled while both calls are unanswered, it withdraws "charge", and "notify" is still handled.
 
-// partitionCalls parts the unanswered calls into those that a compensation may be about, and the others.
+// partitionCalls divides unanswered calls into the calls that a compensation might undo, and the rest.
 func (m *machine) partitionCalls(calls []*runlog.Entry) (withdrawn, left []*runlog.Entry) {
 	if len(calls) == 0 || !m.mayCompensate() {
 		return nil, calls
@@ -24,7 +28,7 @@ func (m *machine) partitionCalls(calls []*runlog.Entry) (withdrawn, left []*runl
 			return undo.Place < call.Place || wasAddedAbove
 		})
 		isAwaited := slices.ContainsFunc(paths, func(r *Run) bool { return r.hasAwaited(call) })
-		// The Undo of a run that waits for this one comes before all of these calls. So in doubt they are withdrawn.
+		// If another run waits for this one, that run's Undo precedes all these calls. So when in doubt, withdraw them.
 		isSentAndForgotten := seesTheEnd && !call.Withdrawn
 		mayFollowCallersUndo := m.turn.Calls.ServesAnother() && !isSentAndForgotten
 		if followsUndo || isAwaited || mayFollowCallersUndo {
@@ -40,7 +44,8 @@ func (m *machine) partitionCalls(calls []*runlog.Entry) (withdrawn, left []*runl
 	return withdrawn, left
 }
 
-// predictPathsIfNotClosing returns how the function would have gone on if the run were not closing.
+// predictPathsIfNotClosing returns dry runs that show how the function would have continued if the run were not
+// closing.
 func (m *machine) predictPathsIfNotClosing() []*Run {
 	if m.functionHasFailed() {
 		return m.predictPaths(m.run.failedStep)

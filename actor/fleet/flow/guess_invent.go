@@ -5,7 +5,10 @@ import (
 	"reflect"
 )
 
-// invented returns what a dry run gets in place of a result. s may be nil.
+// This file makes the results that dry runs get for unfinished steps. For a step that returns struct{ OK bool; N int },
+// one dry run gets {false, 0}, and a scout with usesNonZeroValues gets {true, 1}.
+
+// invented returns the placeholder that a dry run gets instead of a result. s may be nil.
 func invented[T any](s *scout) (value T) {
 	if s != nil && s.usesNonZeroValues {
 		fill(reflect.ValueOf(&value).Elem(), 3)
@@ -13,7 +16,7 @@ func invented[T any](s *scout) (value T) {
 	return value
 }
 
-// fill gives a value, and its exported fields down to a depth, something other than zero. Code commonly gives up on a
+// fill sets v, and its exported fields down to depth levels, to non-zero values. Code commonly returns early on a
 // result that is false, empty or nil.
 func fill(v reflect.Value, depth int) {
 	switch {
@@ -44,14 +47,15 @@ func fill(v reflect.Value, depth int) {
 
 var errQuantity = errors.New("the dry run needs a result that it must not invent")
 
-// stopAtQuantity ends the dry run of a wary scout before it gets an invented number or list. A loop that advances by such
-// a value would never end, and nothing can stop a function that only computes. s may be nil.
+// stopAtQuantity ends the dry run of a scout with stopsAtUnknownQuantity before it gets an invented number or list. A
+// loop that advances by such a value would never end, and nothing can stop a function that only computes. s may be nil.
 func (s *scout) stopAtQuantity(r *Run, result reflect.Type) {
 	if s != nil && s.stopsAtUnknownQuantity && hasQuantity(result) {
 		r.abort(errQuantity)
 	}
 }
 
+// hasQuantity reports whether t contains anything other than strings and booleans.
 func hasQuantity(t reflect.Type) bool {
 	if t.Kind() != reflect.Struct {
 		return t.Kind() != reflect.String && t.Kind() != reflect.Bool

@@ -12,6 +12,15 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/format/runlog"
 )
 
+// This file decides which branch a lenient run takes at a marker, and stops code that is older than a stored marker.
+// For example:
+//
+//	before: Do("charge")
+//	after:  if Changed("v2") { Do("charge by card") } else { Do("charge") }
+//
+// A run that has stored "charge" gets false. A run that has stored "charge by card" must not continue on the old code,
+// which would charge again.
+
 // guessChanged is [Run.Changed] for a lenient run.
 func (r *Run) guessChanged(name string) bool {
 	o, isNew := r.declare(runlog.Change, name)
@@ -31,7 +40,7 @@ func (r *Run) guessChanged(name string) bool {
 	return isTrue(o.Entry)
 }
 
-// markerSet holds the names of the markers that a workflow's function has come to in this process.
+// markerSet holds the names of the markers that a workflow's function has reached in this process.
 type markerSet struct {
 	mu    sync.Mutex
 	names map[string]bool
@@ -59,7 +68,8 @@ func (s *markerSet) has(name string) bool {
 	return s.names[name]
 }
 
-// decideMarker gives a new marker its answer. One that is true needs no [runlog.Entry.After], since its branch follows it.
+// decideMarker records the value of a new marker. A true marker needs no [runlog.Entry.After], because its branch
+// follows it in the journal.
 func (r *Run) decideMarker(marker *runlog.Entry) {
 	from, passed := r.oldBranchFrom(marker)
 	if passed {
@@ -70,14 +80,15 @@ func (r *Run) decideMarker(marker *runlog.Entry) {
 	r.m.log.succeed(marker, marker.Value)
 }
 
-// maxOtherBranchSteps is how many steps a marker notes. The first would do, if the same deployment could not have added it.
+// maxOtherBranchSteps is how many steps of its other branch a marker records. The first step is not enough, because the
+// same deployment may have added it.
 const maxOtherBranchSteps = 8
 
-// otherBranchSteps returns the names of the steps that a run would have come to if a marker had the other answer. If that
-// branch has steps of its own, the list ends with the step at which the branches meet.
+// otherBranchSteps returns the names of the steps that the run would have reached if the marker had the opposite value.
+// If that branch has its own steps, the list ends with the step at which the branches meet.
 //
-// It returns nil if the dry run has to stop before that. A part of the list could let old code pass for new, while
-// without one the run only waits.
+// It returns nil if the dry run has to stop before that step. A partial list could let old code pass for new, whereas
+// without a list the run only waits.
 func (m *machine) otherBranchSteps(marker *runlog.Entry) []string {
 	other, isWhole := m.stepsAhead(marker)
 	taken, _ := m.stepsAhead(nil)
@@ -95,8 +106,9 @@ func (m *machine) otherBranchSteps(marker *runlog.Entry) []string {
 	return other[:min(len(other), maxOtherBranchSteps)]
 }
 
-// stepsAhead returns the unnumbered names of the steps beyond the journal that a scout comes to, each once. Every
-// run with a marker comes here, so the scout is wary. flipped may be nil.
+// stepsAhead returns the unnumbered names of the steps beyond the journal that a scout reaches, each once. flipped is a
+// marker that gets the opposite value, or nil. Every lenient run with a marker calls stepsAhead, so the scout stops at
+// an unknown quantity rather than risk an endless loop. isWhole is false if it has stopped there.
 func (m *machine) stepsAhead(flipped *runlog.Entry) (names []string, isWhole bool) {
 	s := &scout{markerFlipped: flipped, runsToEnd: true, stopsAtUnknownQuantity: true}
 	dry := m.dryRun(nil, s)
@@ -108,9 +120,9 @@ func (m *machine) stepsAhead(flipped *runlog.Entry) (names []string, isWhole boo
 	return names, !errors.Is(dry.fault, errQuantity)
 }
 
-// oldBranchFrom reports whether the run may have gone past the place of a new marker, and the first place that
-// may belong to the old branch. The run has gone past if it is at its end, or has steps that the function has not come to,
-// and that are not known to have been removed from the code.
+// oldBranchFrom reports whether the run may already have passed a new marker, and returns the first journal index that
+// may belong to the old branch. The run has passed the marker if its function has returned before, or if the journal
+// has unreached steps that are not known to have been removed from the code.
 func (r *Run) oldBranchFrom(marker *runlog.Entry) (index int, passed bool) {
 	if r.lastUnreached() > 0 {
 		ahead := r.m.explore(marker).declared
@@ -118,7 +130,7 @@ func (r *Run) oldBranchFrom(marker *runlog.Entry) (index int, passed bool) {
 			if !isStep(e) || r.declared[e.Name] != nil {
 				continue
 			}
-			// The scout may have gone astray, so an effect counts as removed only if it came before the marker.
+			// The scout may have taken a wrong path, so an effect counts as removed only if it came before the marker.
 			if ahead[e.Name] != nil || hasEffect(e) && !r.hasLeftBehind(e) {
 				return e.Place, true
 			}
@@ -127,14 +139,14 @@ func (r *Run) oldBranchFrom(marker *runlog.Entry) (index int, passed bool) {
 	return marker.Place, r.m.hasReturned()
 }
 
-// hasLeftBehind reports whether the function has come to a step that followed an entry in the code that stored both.
+// hasLeftBehind reports whether the function has reached a step that followed e in the code that stored both.
 func (r *Run) hasLeftBehind(e *runlog.Entry) bool {
 	return slices.ContainsFunc(r.trail, func(o *operation) bool {
 		return isStep(o.Entry) && o.Skips < e.Place && e.Place < o.Place
 	})
 }
 
-// lastStepBefore returns the highest place below a limit that the function has come to, or 0.
+// lastStepBefore returns the highest journal index below limit of a step that the function has reached, or 0.
 func (r *Run) lastStepBefore(limit int) (index int) {
 	for _, o := range r.trail {
 		if isStep(o.Entry) && o.Place < limit {
@@ -144,21 +156,24 @@ func (r *Run) lastStepBefore(limit int) (index int) {
 	return index
 }
 
-// lacksMarker reports whether nothing shows that the code has a marker. Its steps do not tell whether the function has
-// come to the marker's place, since the steps around it may be as new as the marker.
+// lacksMarker reports whether nothing shows that this code contains the marker. The steps that the function has reached
+// do not show whether it has passed the marker's position, because the steps around the marker may be as new as the
+// marker.
 func (r *Run) lacksMarker(marker *runlog.Entry) bool {
 	if r.declared[marker.Name] != nil {
 		return false
 	}
-	// A build that has stored the marker and now goes another way has switched it off.
+	// The process has seen the marker, so the code contains it. But if the build that stored the marker now takes
+	// another path, the marker has been switched off.
 	if !r.m.isFromThisBuild(marker) && r.m.seenMarkers.has(marker.Name) {
 		return false
 	}
 	return !r.mayReach(marker) && !r.mayBeAboveMarker(marker)
 }
 
-// mayBeAboveMarker reports whether the function seems to stand at an added step, which no invented result gets past.
-// It has yet to come to the last step before the marker. Code with only the other branch would be on its way into that.
+// mayBeAboveMarker reports whether the function seems to be at a step that was added above the marker, and that no
+// invented result gets past. That is assumed if the function has not reached the last step before the marker, and no
+// dry run enters the other branch. Code that has only the other branch would enter it.
 func (r *Run) mayBeAboveMarker(marker *runlog.Entry) bool {
 	after, known := r.m.branchAfter(marker)
 	if !known || len(marker.OtherWay) == 0 {
@@ -166,7 +181,7 @@ func (r *Run) mayBeAboveMarker(marker *runlog.Entry) bool {
 	}
 	var last *runlog.Entry
 	for _, e := range r.m.log.entries[:after+1] {
-		if isStep(e) && e.Kind != runlog.Undo { // an Undo may stand on either side of its step
+		if isStep(e) && e.Kind != runlog.Undo { // an Undo may come before or after its step
 			last = e
 		}
 	}
@@ -179,7 +194,8 @@ func (r *Run) mayBeAboveMarker(marker *runlog.Entry) bool {
 	})
 }
 
-// checkMarkers stops code that is about to leave the journal, and might take the other branch of a marker as well.
+// checkMarkers stops code that is about to depart from the journal, and might execute the other branch of a marker as
+// well.
 func (r *Run) checkMarkers() {
 	if r.dry || r.lastUnreached() == 0 {
 		return
@@ -192,8 +208,8 @@ func (r *Run) checkMarkers() {
 	r.checkBranches()
 }
 
-// skippedStepAfter returns the step that follows a marker in the journal, if the function stands at the marker's place and
-// is about to do something else without asking the marker. Otherwise it returns nil.
+// skippedStepAfter returns the step that follows a marker in the journal, if the function is at the marker's position
+// and is about to do something else without calling Changed. Otherwise it returns nil.
 func (r *Run) skippedStepAfter(marker *runlog.Entry) *runlog.Entry {
 	if r.declared[marker.Name] != nil {
 		return nil
@@ -214,7 +230,8 @@ func (r *Run) skippedStepAfter(marker *runlog.Entry) *runlog.Entry {
 	return nil
 }
 
-// isAtMarker reports whether the function has come to the last step before a marker that this code has.
+// isAtMarker reports whether the function has reached the last step before the marker, ignoring steps that this code
+// lacks.
 func (r *Run) isAtMarker(marker *runlog.Entry) bool {
 	for e := r.m.log.neighbour(marker, -1); e != nil; e = r.m.log.neighbour(e, -1) {
 		if r.declared[e.Name] != nil {
@@ -227,7 +244,8 @@ func (r *Run) isAtMarker(marker *runlog.Entry) bool {
 	return true
 }
 
-// reachesMarkerLate reports whether the code comes to a marker only after a step that followed the marker in the journal.
+// reachesMarkerLate reports whether the code reaches a marker only after a step that followed the marker in the
+// journal.
 func (r *Run) reachesMarkerLate(marker *runlog.Entry) bool {
 	ahead := r.reachable()
 	asked := ahead[marker.Name]
@@ -243,8 +261,8 @@ func (r *Run) reachesMarkerLate(marker *runlog.Entry) bool {
 	return false
 }
 
-// checkBranches stops code that lacks a marker, and also a step which may be of the branch that the run has taken.
-// Such code must not even wait, since it would set no timer for the steps that it does not know.
+// checkBranches stops code that lacks both a marker and a step which may belong to the branch that the run has taken.
+// Such code must not even wait, because it would set no timer for the steps that it does not know.
 func (r *Run) checkBranches() {
 	if r.dry || len(r.m.log.markers) == 0 {
 		return
@@ -262,7 +280,8 @@ func (r *Run) checkBranches() {
 	}
 }
 
-// branchAfter returns the place beyond which steps may be of the branch that a marker has chosen.
+// branchAfter returns the journal index after which steps may belong to the branch that a marker has chosen. known is
+// false for a false marker from release 0.3, which did not record that index.
 func (m *machine) branchAfter(marker *runlog.Entry) (index int, known bool) {
 	if isTrue(marker) {
 		return marker.Place, true
@@ -276,8 +295,9 @@ func (m *machine) branchAfter(marker *runlog.Entry) (index int, known bool) {
 	return index, m.knowsOrder(marker)
 }
 
-// noteMissedMarkers notes that code without a marker adds to the journal. It is older than the marker, or has
-// kept only the new branch. Code with both branches can tell which.
+// noteMissedMarkers flags each true marker that this code lacks, before the code adds to the journal. Such code is
+// either older than the marker, or has only the new branch. Code with both branches later finds out which: see
+// reviseMarker.
 func (r *Run) noteMissedMarkers() {
 	for _, marker := range r.m.log.markers {
 		if isTrue(marker) && !marker.Missed && r.lacksMarker(marker) {
@@ -291,7 +311,7 @@ func (l *journal) markMissed(marker *runlog.Entry) {
 	l.touch(marker)
 }
 
-// reviseMarker makes a marker false if the journal fits the old branch better.
+// reviseMarker makes a missed marker false if the journal matches the old branch better.
 func (r *Run) reviseMarker(marker *runlog.Entry) {
 	yes, no := r.m.exploreFurthest(nil), r.m.exploreFurthest(marker)
 	more := len(no.declared) - len(yes.declared)

@@ -7,16 +7,23 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/format/runlog"
 )
 
-// The uses of a repeated name are matched by their numbers. If a change of code or the order of a map
-// shifts those, each gets another's result. This file notices that from the steps between them.
+// The uses of a repeated name are matched by their numbers. If a change of code or the order of a map shifts the
+// numbers, the uses get each other's results. This file detects that from the steps between the uses. For example:
 //
-// An entry notes the latest one that the code had not come to when it was added. That tells a step which was added at
-// the top from one that has moved. Release 0.3 wrote no such notes, and entries without them are not judged.
+//	stored: Do("mail"); Do("charge"); Do("mail")
+//	now:    Do("charge"); Do("mail")
+//
+// The remaining "mail" would get the result of the removed one, so the run is parked.
+//
+// Each entry records the latest entry that the code had not reached when it was added ([runlog.Entry.Skips]). That
+// distinguishes a step which was added at the top from a step that has moved. Release 0.3 did not record it, so its
+// entries are not checked.
 
-// site identifies a place in the code, with the calls that lead to it.
+// site identifies a point in the code, by a hash of the call stack.
 type site uint64
 
-// manyNames is the name of a site that has used several. Its names come from data, and so tell the steps apart.
+// manyNames replaces the name in path.sites for a site that has used several names. Such names come from data, and so
+// distinguish the steps.
 const manyNames = "\x00"
 
 func callSite(callers []uintptr) (s site) {
@@ -26,15 +33,15 @@ func callSite(callers []uintptr) (s site) {
 	return s
 }
 
-// position is where an operation stands on its path.
+// position describes where an operation occurs on a lenient run's path.
 type position struct {
-	index     int // in the trail
+	index     int // the operation's index in path.trail
 	site      site
-	reordered bool // it is in a loop whose steps have changed their order
+	reordered bool // the operation is in a loop whose steps have changed their order
 }
 
-// preceded reports whether the code that added b had come to a before. Places alone do not tell, since a
-// step that a deployment has added at the top goes to the end of the journal. Either may be nil.
+// preceded reports whether the code that added b had already reached a. Journal indexes alone do not show that, because
+// a step that a deployment has added at the top is appended to the journal. a and b may be nil.
 func (m *machine) preceded(a, b *runlog.Entry) bool {
 	if a == nil || b == nil {
 		return false
@@ -42,11 +49,12 @@ func (m *machine) preceded(a, b *runlog.Entry) bool {
 	return m.knowsOrder(b) && b.Skips < a.Place && a.Place < b.Place
 }
 
-// isLandmark reports whether an operation shows where others stand. An Undo may stand on either side of its step.
+// isLandmark reports whether the positions of other operations can be compared with o. An Undo is no landmark, because
+// it may come before or after its step.
 func isLandmark(o *operation) bool { return isStep(o.Entry) && o.Kind != runlog.Undo }
 
-// checkPosition returns the position of the next operation, or parks the run if its name has changed its place
-// among the others. e is nil if the operation is new.
+// checkPosition returns the position of the next operation. It parks the run if the operation has a repeated name that
+// has moved relative to the other steps. e is nil if the operation is new.
 func (r *Run) checkPosition(u use, e *runlog.Entry, stack *callStack) position {
 	p := position{index: len(r.trail)}
 	if r.dry && !r.scout.foresees() || u.kind == runlog.Change {
@@ -55,7 +63,7 @@ func (r *Run) checkPosition(u use, e *runlog.Entry, stack *callStack) position {
 	if e != nil {
 		r.disordered, r.furthest = r.disordered || e.Place < r.furthest, max(r.furthest, e.Place)
 	}
-	if u.kind == runlog.Sleep || u.kind == runlog.First || u.kind == runlog.Undo { // they can stand in for each other
+	if u.kind == runlog.Sleep || u.kind == runlog.First || u.kind == runlog.Undo { // these uses are interchangeable
 		return p
 	}
 	p.site = callSite(stack.callers())
@@ -71,8 +79,8 @@ func (r *Run) checkPosition(u use, e *runlog.Entry, stack *callStack) position {
 	return p
 }
 
-// checkGap parks the run if a step now stands between this use of a name and the one before, and did not.
-// It reports whether that is so, but only because the steps of a loop have changed their order.
+// checkGap parks the run if a step has moved in between this use of a name and the previous use. If the only cause is
+// that the steps of a loop have changed their order, it returns true instead.
 func (r *Run) checkGap(u use, e *runlog.Entry, at site) (reordered bool) {
 	m, before := r.m, r.declared[u.plus(-1).entryName()]
 	if before == nil || u.nth == 1 || before.Kind != u.kind { // a scout declares only what the journal has
@@ -99,15 +107,15 @@ func (r *Run) checkGap(u use, e *runlog.Entry, at site) (reordered bool) {
 		r.require(string(u.kind), u.entryName(), fmt.Errorf("this repeated name has changed its place beside %q: %s", crossed.Name, outsideSteps))
 	case at == before.site || before.reordered:
 		return true
-	case (u.kind == runlog.Receive || u.kind == runlog.Answer) && r.keepsGap(before, e): // each takes the next message, wherever it stands
+	case (u.kind == runlog.Receive || u.kind == runlog.Answer) && r.keepsGap(before, e): // each use takes the next message, wherever it is
 		return false
 	}
 	r.refuseMove(u, crossed)
 	return false
 }
 
-// keepsGap reports whether all that the journal has between two uses of a name still stands between them.
-// Otherwise the uses may have moved together with their steps, as a question does with its answer. e may be nil.
+// keepsGap reports whether all steps that the journal has between two uses of a name are still between them. Otherwise
+// the uses may have moved together with their steps, as a question does with its answer. e may be nil.
 func (r *Run) keepsGap(before *operation, e *runlog.Entry) bool {
 	gap := r.m.log.entries[before.Place+1:]
 	if e != nil {
@@ -120,8 +128,8 @@ func (r *Run) keepsGap(before *operation, e *runlog.Entry) bool {
 	})
 }
 
-// mayBeginIteration reports whether a new use of a name may belong to a later round of a loop: the function is
-// at the end of the journal, or another name has begun that round.
+// mayBeginIteration reports whether a new use of a name may belong to a later iteration of a loop. It may if the
+// function is at the end of the journal, or if another name has begun that iteration.
 func (r *Run) mayBeginIteration() bool {
 	if r.lastUnreached() < r.furthest {
 		return true
@@ -134,8 +142,8 @@ func (r *Run) mayBeginIteration() bool {
 	return false
 }
 
-// checkLastUse parks the run if a name now comes after a step that it preceded, and is used less often.
-// Then its first use was removed, and this one would get that result.
+// checkLastUse parks the run if a name now comes after a step that it used to precede, and is used less often. That
+// means that its first use was removed, and this use would get the removed one's result.
 func (r *Run) checkLastUse(u use, e *runlog.Entry, at site) {
 	next := r.m.log.named[u.plus(1).entryName()]
 	hasLaterUse := next != nil && next.Kind == u.kind

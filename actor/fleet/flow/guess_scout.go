@@ -6,38 +6,45 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/format/runlog"
 )
 
-// scout is the state of a dry run that finds out which entries the code can come to. Where a replay would
-// wait or execute a step, it goes on with a zero value. That may lead it astray, so it can miss entries.
+// scout is the state of a dry run that finds out which entries the code can reach. Where a replay would wait or execute
+// a step, a scout continues with an invented result. That may lead it down a wrong path, so it can miss entries. For
+// example:
+//
+//	stored: Do("charge")
+//	now:    Do("check"); Do("charge")
+//
+// A replay pauses at the new step "check". A scout passes it, and finds that the code still has "charge".
 type scout struct {
-	markerForcedFalse *runlog.Entry   // a marker that it takes for false, or nil
-	usesNonZeroValues bool            // it invents other values than zero, also for the steps that were added behind the run
-	added             int             // operations that the journal lacks, before the last that it has
-	inputs            map[string]bool // the digests of children, if it collects those
+	markerForcedFalse *runlog.Entry   // a marker that returns false in this dry run, or nil
+	usesNonZeroValues bool            // invent non-zero results, even for steps that were added behind the run
+	added             int             // how many operations the journal lacks, up to the last stored one reached
+	inputs            map[string]bool // the digests of children and calls, or nil if they are not collected
 
-	// See guess_predict.go.
-	runsToEnd      bool   // it goes on to the function's end
-	failsOpenSteps bool   // the open steps fail
-	ignoredFailure string // the name of an entry whose failure it overlooks
+	// These fields serve guess_predict.go.
+	runsToEnd      bool // continue to the function's end, even after reaching all entries
+	failsOpenSteps bool
+	ignoredFailure string // the name of an entry whose failure the function does not see
 
-	markerFlipped          *runlog.Entry // a marker to which it gives the other answer, or nil
-	stopsAtUnknownQuantity bool          // it stops where it would have to invent a quantity
+	markerFlipped          *runlog.Entry // a marker that returns the opposite of its stored value, or nil
+	stopsAtUnknownQuantity bool          // see stopAtQuantity
 
-	// For Check.
-	newSteps       []string // the steps that the journal lacks
-	newStepsBehind int      // how many of those came before the last entry that it has
-	misfit         error    // a stored entry that the code cannot read, whatever has led to it
+	// These fields mainly serve Check.
+	newSteps       []string // the names of the reached steps that the journal lacks
+	newStepsBehind int      // how many of newSteps came before the last stored entry reached
+	misfit         error    // why the code cannot read a stored entry, whichever path has led there
 
-	received map[string]int // how many unread messages of each name it has passed, if it foresees
+	received map[string]int // how many unread messages of each name were passed; nil except in foresee
 }
 
-// collects reports whether it goes on beyond the journal, to see the inputs of children. s may be nil.
+// collects reports whether the scout continues beyond the journal, to collect the inputs of children. s may be nil.
 func (s *scout) collects() bool { return s != nil && s.inputs != nil }
 
+// explore returns the dry run of a scout with zero values. forcedFalse is a marker that returns false, or nil.
 func (m *machine) explore(forcedFalse *runlog.Entry) *Run {
 	return m.dryRun(nil, &scout{markerForcedFalse: forcedFalse})
 }
 
-// exploreFurthest is explore by the scout that comes to more entries.
+// exploreFurthest is like explore, but also tries non-zero values, and returns the dry run that reaches more entries.
 func (m *machine) exploreFurthest(forcedFalse *runlog.Entry) *Run {
 	plain := m.explore(forcedFalse)
 	if len(plain.declared) == len(m.log.named) {
@@ -50,7 +57,7 @@ func (m *machine) exploreFurthest(forcedFalse *runlog.Entry) *Run {
 	return plain
 }
 
-// mayReach reports whether a scout comes to an entry, with zero values or with others.
+// mayReach reports whether a scout reaches e, with either zero or non-zero values.
 func (r *Run) mayReach(e *runlog.Entry) bool {
 	if r.reachable()[e.Name] != nil {
 		return true
@@ -61,7 +68,7 @@ func (r *Run) mayReach(e *runlog.Entry) bool {
 	return r.aheadFilled[e.Name] != nil
 }
 
-// reachable returns the operations that a scout comes to, by name.
+// reachable returns the operations that a scout with zero values reaches, by name. The result is cached.
 func (r *Run) reachable() map[string]*operation {
 	if r.ahead == nil {
 		r.ahead = r.m.explore(nil).declared
@@ -69,7 +76,7 @@ func (r *Run) reachable() map[string]*operation {
 	return r.ahead
 }
 
-// collectInputs returns the dry run of a scout that collects.
+// collectInputs returns the dry run of a scout that collects the inputs of children. The result is cached.
 func (r *Run) collectInputs() *Run {
 	if r.collector == nil {
 		r.collector = r.m.dryRun(nil, &scout{inputs: make(map[string]bool)})
@@ -77,8 +84,8 @@ func (r *Run) collectInputs() *Run {
 	return r.collector
 }
 
-// skips reports whether the function is kept from waiting for an operation, or from seeing the error of
-// one that was added behind the run. s may be nil.
+// skips reports whether the function gets an invented result for o. That prevents it from waiting, and from seeing the
+// error of an operation that was added behind the run. s may be nil.
 func (s *scout) skips(o *operation) bool {
 	if s == nil {
 		return false
@@ -103,7 +110,8 @@ func (s *scout) noteNewStep(kind runlog.Kind, name string) {
 
 var errExplored = errors.New("the scout has come to all entries")
 
-// noteReached is called for each entry that the function comes to. s may be nil.
+// noteReached is called for each stored entry that the function reaches. It ends the dry run after the last one, unless
+// the scout is meant to continue. s may be nil.
 func (s *scout) noteReached(r *Run) {
 	if s == nil || s.collects() || s.runsToEnd {
 		return

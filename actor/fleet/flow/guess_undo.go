@@ -8,22 +8,27 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/format/runlog"
 )
 
-// A compensation is a closure, which exists only if the function comes as far as its Undo. After a
-// deployment it may return earlier, with the error of a step that was added. This file finds such
-// compensations by a dry run in which those steps seem to succeed.
+// A compensation is a closure, which exists only if the function reaches its Undo. After a deployment the function may
+// return earlier, with the error of an added step. For example:
 //
-// What the dry run finds is used only if it had to invent no result on the way. Otherwise the steps in the way are
-// reopened, as by an operator's retry, provided that the function has begun nothing since.
+//	stored: Undo("refund"); Do("charge")
+//	now:    Do("check"); Undo("refund"); Do("charge")
+//
+// If "check" fails, the function never registers "refund". This file finds such compensations with a dry run in which
+// the added steps seem to succeed.
+//
+// The compensations are used only if the dry run had to invent no result. Otherwise the blocking steps are reopened, as
+// by an operator's retry, provided that the function has declared nothing since their errors.
 
-// undoSearch is the state of that dry run.
+// undoSearch is the state of a dry run that searches for compensations which the function has not registered.
 type undoSearch struct {
-	missing  []*runlog.Entry // in the journal's order
-	skipped  []*operation
-	invented bool // the function got a zero value for a result
+	missing  []*runlog.Entry // the compensations not found yet, in the journal's order
+	skipped  []*operation    // the operations whose errors were hidden from the function
+	invented bool            // the function got a zero value for a result
 }
 
-// skips reports whether the function is kept from seeing an operation's error. One that failed before the
-// missing Undo was registered lies on the way to it. s may be nil.
+// skips reports whether the error of o is hidden from the function. An error from before the missing Undo was
+// registered is not hidden, because it is part of the path to that Undo. s may be nil.
 func (s *undoSearch) skips(o *operation, hasResult bool) bool {
 	if s == nil || len(s.missing) == 0 {
 		return false
@@ -36,15 +41,15 @@ func (s *undoSearch) skips(o *operation, hasResult bool) bool {
 	return true
 }
 
-// found notes an Undo. The function goes on even after the last, since it may yet set variables that the
-// compensations read. s may be nil.
+// found records that the function has registered undo. The function continues even after the last missing Undo, because
+// it may still set variables that the compensations read. s may be nil.
 func (s *undoSearch) found(undo *operation) {
 	if s != nil {
 		s.missing = slices.DeleteFunc(s.missing, func(e *runlog.Entry) bool { return e == undo.Entry })
 	}
 }
 
-// missingUndos returns the compensations that the run owes, and that its function has not registered.
+// missingUndos returns the open compensations in the journal that the function has not registered in this replay.
 func (m *machine) missingUndos() (missing []*runlog.Entry) {
 	if len(m.run.undos) == m.log.undos {
 		return nil
@@ -57,8 +62,8 @@ func (m *machine) missingUndos() (missing []*runlog.Entry) {
 	return missing
 }
 
-// recoverUndos completes the compensations of a function that has returned an error. If it reports false,
-// the run is to be parked or replayed.
+// recoverUndos adds the missing compensations to a function that has returned an error. If it returns false, the run
+// must be parked or replayed.
 func (m *machine) recoverUndos() bool {
 	missing := m.missingUndos()
 	if len(missing) == 0 {
@@ -84,8 +89,8 @@ func (m *machine) recoverUndos() bool {
 	return false
 }
 
-// reopen lets the steps that are in the way of an Undo run again, and reports whether there are any:
-// cancelled ones at once, and failed ones when an operator says so.
+// reopen lets the steps that block the path to an Undo run again, and reports whether there are any. A cancelled step
+// runs again at once. A failed step parks the run until an operator retries it.
 func (m *machine) reopen(blockers []*operation, undo *runlog.Entry) (reopened bool) {
 	for _, o := range blockers {
 		if !m.run.mayRepeat(o.Name) {
@@ -105,9 +110,9 @@ func (m *machine) reopen(blockers []*operation, undo *runlog.Entry) (reopened bo
 	return reopened
 }
 
-// warnOfMissedResults names each run that compensates although its function has returned before a step that took effect.
-// We cannot see which variables a compensation reads. Parking every such run would also stop correct programs, so we
-// only log. A dry run cannot supply the variables either: its compensations would not see the function's error.
+// warnOfMissedResults logs a run that compensates although its function has returned before a step that took effect. We
+// cannot see which variables a compensation reads. Parking every such run would also stop correct programs, so we only
+// log. A dry run cannot supply the variables either: its compensations would not see the function's error.
 func (m *machine) warnOfMissedResults() {
 	r := m.run
 	undo := slices.IndexFunc(r.undos, func(o *operation) bool { return o.run == r && o.Open() })

@@ -13,23 +13,23 @@ import (
 // journal is a run's journal in memory.
 type journal struct {
 	entries []*runlog.Entry
-	sizes   []int // of their values and errors
-	bytes   int   // the sum
+	sizes   []int // the bytes of each entry's value, cursors and error
+	bytes   int   // the sum of sizes
 
-	named    map[string]*runlog.Entry    // all that the function can come to
-	children map[string]*runlog.Entry    // that run, by id
-	calls    map[string]*runlog.Entry    // that are unanswered, by the ids of their events
-	answered map[string]bool             // the events of questions
-	unread   map[string][]*runlog.Entry  // messages, by name
+	named    map[string]*runlog.Entry    // the entries that a replay can reach, by numbered name
+	children map[string]*runlog.Entry    // the running children, by execution id
+	calls    map[string]*runlog.Entry    // the unanswered calls, by event id
+	answered map[string]bool             // the event ids of the questions' accepted calls
+	unread   map[string][]*runlog.Entry  // the messages that were not received yet, by name
 	arrived  map[[2]string]*runlog.Entry // all messages, by name and event id
-	digests  map[string]*runlog.Entry    // children
-	markers  []*runlog.Entry
-	undos    int
-	order    int             // the highest
-	ends     []*runlog.Entry // that have ended since it was loaded, in that order
+	digests  map[string]*runlog.Entry    // the children and calls, by the digest of their name and input
+	markers  []*runlog.Entry             // the entries of Run.Changed
+	undos    int                         // the number of Undo and Finally entries
+	order    int                         // the highest Entry.Order so far
+	ends     []*runlog.Entry             // the entries that have ended since the journal was loaded, in that order
 
-	changed      []*runlog.Entry // since the last commit
-	changedBytes int
+	changed      []*runlog.Entry // the entries changed since the last commit, with duplicates
+	changedBytes int             // an estimate of the next commit's size
 }
 
 func newJournal(entries []*runlog.Entry) *journal {
@@ -45,6 +45,7 @@ func newJournal(entries []*runlog.Entry) *journal {
 	return l
 }
 
+// index appends e to the journal, and adds it to the maps that apply to its kind.
 func (l *journal) index(e *runlog.Entry) {
 	l.entries, l.sizes = append(l.entries, e), append(l.sizes, 0)
 	l.measure(e)
@@ -80,6 +81,7 @@ func (l *journal) index(e *runlog.Entry) {
 	l.named[e.Name] = e
 }
 
+// measure updates l.sizes and l.bytes for e, and returns the size of e.
 func (l *journal) measure(e *runlog.Entry) int {
 	size := len(e.Value) + sizeOfCursors(e.Cursors)
 	if e.Error != nil {
@@ -103,7 +105,7 @@ func (l *journal) add(e *runlog.Entry) *runlog.Entry {
 	return e
 }
 
-// set gives an entry a state, and has it stored with the next commit.
+// set changes an entry's state, and adds the entry to the next commit.
 func (l *journal) set(e *runlog.Entry, state runlog.State) {
 	e.State = state
 	if l.changed == nil {
@@ -132,7 +134,7 @@ func (l *journal) fail(e *runlog.Entry, err *runlog.Error) {
 	l.end(e, runlog.Failed)
 }
 
-// markCallSettled notes that nothing has to wait any longer for a call whose future was cancelled.
+// markCallSettled records that the run need no longer wait for a call whose future was cancelled.
 func (l *journal) markCallSettled(call *runlog.Entry) {
 	call.Settled = true
 	delete(l.calls, call.Event)
@@ -144,13 +146,13 @@ func (l *journal) nextOrder() int {
 	return l.order
 }
 
-// resetAttempts gives a step all its attempts again.
+// resetAttempts reopens a step, and gives it all its attempts again.
 func (l *journal) resetAttempts(e *runlog.Entry) {
 	e.Forgiven, e.Due, e.Ended = e.Attempts, 0, 0
 	l.set(e, runlog.Waiting)
 }
 
-// takeChanged returns the entries for the next commit.
+// takeChanged returns the entries for the next commit, each once and in the journal's order, and clears the list.
 func (l *journal) takeChanged() []*runlog.Entry {
 	changed := l.changed
 	l.changed, l.changedBytes = nil, 0
@@ -158,7 +160,7 @@ func (l *journal) takeChanged() []*runlog.Entry {
 	return slices.Compact(changed)
 }
 
-// touch has an entry stored with the next commit.
+// touch adds an entry to the next commit.
 func (l *journal) touch(e *runlog.Entry) { l.set(e, e.State) }
 
 // neighbour returns the nearest step of any kind before (-1) or after (1) a marker, or nil.

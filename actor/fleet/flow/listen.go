@@ -10,19 +10,20 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/format/runlog"
 )
 
-// Events wait in the inbox until the turn before theirs has ended, which takes as long as steps execute. This
-// file lets a function that waits for one get it meanwhile.
+// An event normally waits in the inbox until the previous turn has ended, and a turn lasts as long as its steps
+// execute. This file lets a function that is waiting for an event receive it during the turn.
 //
-// The scheduler signals each change of the mailbox, and a turn whose mailbox is in another process asks each
-// second. Before a step wins against an event, one read looks for events that the feed has not delivered yet.
-// Behind a backlog that read would be long, so the run sets its timer instead, which the inbox orders behind those
-// events. It cannot do that while another step executes.
+// The scheduler signals each change of the mailbox. If the mailbox is in another process, the turn polls once per
+// second. Before a step wins against an event, one read checks for events that the feed has not delivered yet. Behind a
+// backlog that read would be slow, so the run sets its timer instead, which the inbox orders after those events. The
+// run cannot use its timer while another step is executing.
 
 // awaitsEvents reports whether a message, a question, a reply or the end of a child could end the wait for o. o may be nil.
 func (o *operation) awaitsEvents() bool {
 	return slices.ContainsFunc(o.choices(), func(c *operation) bool { return c.Open() && isEvent(c.Entry) })
 }
 
+// isEvent reports whether an event ends the entry: a message, a question's call, a reply or the end of a child.
 func isEvent(e *runlog.Entry) bool {
 	return e.Kind == runlog.Receive || e.Kind == runlog.Answer || isRequest(e)
 }
@@ -30,7 +31,8 @@ func isEvent(e *runlog.Entry) bool {
 // maxAwaited is how many children [runlog.Header.Awaits] may list.
 const maxAwaited = 16
 
-// awaitedChildren returns [runlog.Header.Awaits].
+// awaitedChildren returns the ids for [runlog.Header.Awaits]. Unless the run is closing, it returns nil if something
+// other than a child could end the wait, or if there are too many children.
 func (m *machine) awaitedChildren() (ids []string) {
 	if m.isClosing() {
 		return m.closingChildren(maxAwaited)
@@ -45,8 +47,9 @@ func (m *machine) awaitedChildren() (ids []string) {
 	return ids
 }
 
-// takeEventsAndCalls takes events and decides calls, and reports whether the function's wait may be over. It reports false after it has
-// accepted a call, since the function has gone on then, and the run has to store that first.
+// takeEventsAndCalls takes waiting events and decides calls. progressed is true if the function's wait may be over. It
+// is false after a call was accepted, because the function has then already continued, and the run must store that
+// first.
 func (m *machine) takeEventsAndCalls() (progressed bool, err error) {
 	if m.parkErr != nil || m.answering {
 		return false, nil
@@ -68,7 +71,7 @@ func (m *machine) takeEventsAndCalls() (progressed bool, err error) {
 			return false, nil
 		}
 	}
-	// A message may be all that keeps the function from an answer, so calls are rejected only after a look for messages.
+	// A message may be all that the function needs to reach an Answer, so check for messages before rejecting calls.
 	if progressed, err = m.takeLaterEvents(); progressed || err != nil {
 		m.markOwnCallOvertaken()
 		return progressed, err
@@ -79,7 +82,7 @@ func (m *machine) takeEventsAndCalls() (progressed bool, err error) {
 }
 
 // takeLaterEvents takes the events that wait behind the turn's own, and reports whether the function's wait may be
-// over. A step or a deadline wins against an event only when none can have been stored before it.
+// over. A step or a deadline wins against an event only once it is certain that no event was stored earlier.
 func (m *machine) takeLaterEvents() (progressed bool, err error) {
 	if m.parkErr != nil || !m.run.awaited.awaitsEvents() {
 		return false, nil
@@ -90,7 +93,7 @@ func (m *machine) takeLaterEvents() (progressed bool, err error) {
 	switch {
 	case busy && hasEnded:
 		mode, now = turn.Search, max(now, first.at)
-	case first.by == byEnd: // behind a backlog the run's timer does that, as for deadlines
+	case first.by == byEnd: // behind a backlog, the run waits for its timer instead, as it does for deadlines
 		mode, now = turn.Ask, max(now, first.at)
 	case !busy && len(m.run.queue) == 0:
 		return false, nil
@@ -106,7 +109,8 @@ func (m *machine) takeLaterEvents() (progressed bool, err error) {
 	return all || len(events) > 0, err
 }
 
-// take stores events that are not the turn's own, and lets calls wait. One that the run refuses stays for a turn of its own.
+// take applies events other than the turn's own to the journal, and adds questions' calls to m.waiting. An event that
+// the run refuses stays in the inbox, and gets its own turn.
 func (m *machine) take(events []turn.Event) error {
 	for _, e := range events {
 		var err error
@@ -146,6 +150,7 @@ func (m *machine) take(events []turn.Event) error {
 	return m.saveOutcomes()
 }
 
+// endChildren records the results of children in their entries. e is the event that has reported the ends.
 func (m *machine) endChildren(ends []turn.ChildEnd, e turn.Event) {
 	for _, end := range ends {
 		if child := m.log.children[end.ID]; child != nil {

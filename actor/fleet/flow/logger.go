@@ -6,15 +6,15 @@ import (
 	"sync/atomic"
 )
 
-// A run that logs notes in its header where the function last paused. A replay is muted until it is past that place,
-// or pauses itself. Steps start only after that pause, so the logger never has to know who is calling it.
+// A run that logs records in its header where the function last paused. A replay is muted until it has passed that
+// entry, or pauses itself. Steps start only after that pause, so the logger never has to know who is calling it.
 
 // logging is the state of the logger in one call of the function. Steps share it, hence the atomics.
 type logging struct {
 	isUsed  atomic.Bool
 	isMuted atomic.Bool
-	// lastStored is the place of the journal's last step, if the header notes no pause. The replay is then muted up to
-	// that step, since any line before it was added by a deployment.
+	// lastStored is the index of the journal's last step, if the header records no pause. The replay is then muted up
+	// to that step, because any log line before it was added by a deployment.
 	lastStored int
 }
 

@@ -18,77 +18,82 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// The way of one step: Do declares the step, queues it, and pauses the function (step.go, run.go). drive then calls
-// launch, which commits the step's start and executes the step in a goroutine (execute.go). collect notes the outcome
-// in the journal, and advance lets the function go on. The outcome is stored by the next commit: before the next step,
-// before a wait for other steps, or at the end of the turn. Package runs makes these commits (turn.go).
+// The path of one step:
+//
+//  1. Do declares the step, queues it, and pauses the function (step.go, run.go).
+//  2. drive calls launch, which commits the step's start and executes the step in a goroutine (execute.go).
+//  3. collect records the outcome in the journal, and advance lets the function continue.
+//  4. The next commit stores the outcome: before the next step, before a wait for other steps, or at the end of the
+//     turn. Package runs makes these commits (turn.go).
 //
 // The function is a coroutine: it declares operations and pauses, and the machine executes them, decides and stores.
-// The function sees only entries that have ended, and those do not change. So whatever depends on timing has to be an
-// entry: the winner of First, a timeout, and each step that a cancellation has hit.
+// The function sees only entries that have ended, and those do not change. So whatever depends on timing must be an
+// entry: the winner of First, a timeout, and each step that a cancellation has ended.
 //
-// A timeout is an event. A deadline that competes with a message expires when the run's timer is handled, not when
-// the clock passes it. The inbox orders that timer behind earlier messages, so a message that was sent in time wins
-// even if it is handled late.
+// A timeout is an event. A deadline that competes with a message expires when the run's timer is handled, not when the
+// clock passes it. The inbox orders that timer after earlier messages, so a message that was sent in time wins even if
+// it is handled late.
 //
-// Further mechanisms have a file each. Those in "runs" and "mending" are in the fleet's internal packages of these
-// names.
+// Times of type int64 are Unix microseconds, and 0 means none.
 //
-//	build.go                          telling a deployment from a function that is not deterministic
-//	version.go, strict.go             keeping a run from code that does not fit it
-//	guess.go                          what a lenient run does about changed code
+// Each further mechanism has its own file. "runs" and "mending" are internal packages of the fleet.
+//
+//	build.go                          distinguishing a deployment from a function that is not deterministic
+//	version.go, strict.go             protecting a run from code that does not match its journal
+//	guess.go                          how a lenient run handles changed code
 //	foresee.go                        what Check finds beyond a run's wait
+//	wait_end.go, pending_set.go       deciding when a wait is over, and which future wins
 //	listen.go, runs/waiting_events.go taking messages and children's ends while steps execute
 //	withdraw.go, runs/withdraw.go     compensating only after calls, which are withdrawn or awaited
 //	effect.go, runs/omit_effects.go   cancelling a run whose SQL the database refuses
-//	void.go                           taking back what a step has emitted if it comes to nothing
+//	void.go                           voiding the stream entries of a step that ends without a result
 //	clock.go, logger.go               a time and a log that replays do not disturb
 //	warm.go                           keeping long runs in memory
 //	call.go, answer.go                a run's own calls, and the calls that it answers
 //	waiting.go, runs/held.go          calls that wait for a busy run, or for code that has their question
-//	runs/steps.go, runs/rescue.go     keeping the outcomes of steps when their commit is refused or loses
+//	runs/steps.go, runs/rescue.go     storing the outcomes of steps when their commit is refused or conflicts
 //	runs/next_run.go                  starts that wait for the end of a cancelled run
-//	runs/finished.go                  what a failed run keeps for a second try
-//	mending/leftovers.go              what a restart clears away, with mending/second_try.go
+//	runs/finished.go                  what a failed run stores for a retry or restart
+//	mending/leftovers.go              what a restart deletes
 
-// machine drives one run. It belongs to the handler's goroutine, and is lent to the function's while
-// that executes.
+// machine drives one run. The handler's goroutine owns it, and lends it to the workflow function's goroutine while the
+// function executes.
 type machine struct {
 	*workflow
 	id, keyPrefix string
 	header        runlog.Header
 	log           *journal
 	run           *Run        // nil until the function is replayed
-	misused       atomic.Bool // another goroutine than the function's has used the Run
-	unverified    int         // pauses of the function since verify
+	misused       atomic.Bool // a goroutine other than the function's has used the Run
+	unverified    int         // how often the function has paused since the last verify
 	skipReported  bool        // see reportSkip
 	isChecked     bool        // the machine belongs to Check
 
-	executing map[*runlog.Entry]runningAttempt
-	outcomes  chan outcome
+	executing map[*runlog.Entry]runningAttempt // the steps and compensations that are executing
+	outcomes  chan outcome                     // receives their outcomes and cursors
 	turnState
 }
 
-// turnState is what a machine forgets between turns.
+// turnState is the part of a machine that is reset for each turn.
 type turnState struct {
 	turn        turn.Turn
 	ctx         context.Context
 	eventID     string    // the id of the turn's event
 	eventDue    time.Time // when that event fell due, if it was delayed
-	began       time.Time
-	firstStepAt time.Time // when the turn's first step started
+	began       time.Time // when the turn began
+	firstStepAt time.Time // when the turn's first step started, or zero
 	// deliveredUpTo is the time up to which all events of the run are known to have been delivered, or 0.
 	deliveredUpTo      int64
-	unsaved            bool            // the outcome of an attempt, the start of a child, a cancellation or a taken event is not stored yet
-	commitBy           int64           // when steps that share a commit have to be stored, or 0 if none waits for that
+	unsaved            bool            // an attempt's outcome, a child's start, a cancellation or a taken event is not stored yet
+	commitBy           int64           // when a postponed commit is due, or 0: see postponeCommit
 	refusedForRoom     map[string]bool // the names of messages that the turn has refused for lack of room
-	hasReturnedMessage bool            // a message was put back into the inbox; the run must not end before that message is parked
-	parkErr            error           // why the run is parked when its executing steps have ended
+	hasReturnedMessage bool            // a message was put back into the inbox, and must be parked before the run ends
+	parkErr            error           // why the run will be parked once its executing steps have ended, or nil
 	alarm              *time.Timer     // shared by all waits of the turn, or nil
 
-	wasParked  bool  // the run was parked until this turn's request to cancel came
-	saveErr    error // of a commit from within the function, which ends the turn
-	spareScope scope // for the next attempt, or zero; it ends with ctx
+	wasParked  bool  // the run was parked when this turn's request to cancel arrived
+	saveErr    error // the error of a commit made on the function's goroutine; it ends the turn
+	spareScope scope // an unused scope for the next attempt, or zero; it ends with ctx
 	questions
 }
 
@@ -123,6 +128,7 @@ func (w *workflow) takeTurn(ctx context.Context, t turn.Turn, e turn.Event) erro
 	return nil
 }
 
+// load builds a machine from the run's stored journal. For a new run, it begins the journal with the input in e.
 func (w *workflow) load(t turn.Turn, e turn.Event) (*machine, error) {
 	if e.Header.Entries == 0 {
 		w.setVersion(&e.Header)
@@ -146,7 +152,8 @@ func (w *workflow) load(t turn.Turn, e turn.Event) (*machine, error) {
 	m.claimForThisBuild()
 	m.keyPrefix = runlog.KeyPrefix(e.DefinitionID, m.id, m.header.Start)
 	for _, entry := range entries {
-		// A parked run gets no turn until an operator says so. So this turn means that the step is to be tried afresh.
+		// A parked run gets a turn only after an operator's action. So this turn means that the step must be tried
+		// again.
 		if entry.State == runlog.Parked {
 			m.log.resetAttempts(entry)
 		}
@@ -154,7 +161,7 @@ func (w *workflow) load(t turn.Turn, e turn.Event) (*machine, error) {
 	return m, nil
 }
 
-// inputOf returns the input in a start, or else why the run waits for other code or is refused.
+// inputOf returns the input in a start event. Its error either leaves the run to other code, or refuses the start.
 func (w *workflow) inputOf(start *store.Event) (turn.Input, error) {
 	payload := record.PayloadOf(start)
 	if err := payload.CheckNames(w.inputType); err != nil {
@@ -169,8 +176,8 @@ func (w *workflow) inputOf(start *store.Event) (turn.Input, error) {
 
 func refuse(why error) error { return fleet.Permanent(fmt.Errorf("%w: %w", record.ErrRefused, why)) }
 
-// deliver applies the turn's event to the journal. After a crash the same event comes again, and must then change
-// nothing.
+// deliver applies the turn's event to the journal. After a crash the same event is delivered again, and must then
+// change nothing.
 func (m *machine) deliver(e turn.Event) error {
 	if err := m.continueAfterReopen(); err != nil {
 		return err
@@ -222,7 +229,8 @@ func (m *machine) deliver(e turn.Event) error {
 	return nil
 }
 
-// isAlreadyTaken reports whether a turn that was cut short has taken an event in, although the journal does not show that.
+// isAlreadyTaken reports whether an interrupted turn has already taken e, although the journal does not show that, for
+// example because the run has continued as new.
 func (m *machine) isAlreadyTaken(e turn.Event) bool {
 	return e.Event.ID == m.header.Holding && m.log.arrived[[2]string{e.Event.Kind, e.Event.ID}] == nil
 }
@@ -302,11 +310,11 @@ func (m *machine) drive() error {
 	}
 }
 
-// endTurnWaiting ends the turn of a run that has to wait.
+// endTurnWaiting ends the turn of a run that has to wait. It sets the run's timer, and defers an undecided call.
 func (m *machine) endTurnWaiting() error {
 	wake := m.nextWake()
 	until := m.deferQuestionsUntil(wake)
-	if until != m.header.HeldUntil { // held calls are all due together, which keeps their order
+	if until != m.header.HeldUntil { // all deferred questions must be due at the same time, which preserves their order
 		if err := m.recallDeferredQuestions(); err != nil {
 			return err
 		}
@@ -319,7 +327,7 @@ func (m *machine) endTurnWaiting() error {
 	if err := m.turn.Journal.Suspend(m.lastHeader(), m.takeChanged()); err != nil {
 		return err
 	}
-	m.deferOwnCall(until) // behind the timer
+	m.deferOwnCall(until) // after Suspend, so that the call is ordered behind the timer
 	return nil
 }
 
@@ -335,7 +343,7 @@ func (m *machine) finishTurn() error {
 	return nil
 }
 
-// advance lets the function go on until it has returned, or waits for something that takes time.
+// advance lets the function continue until it has returned, or waits for something that takes time.
 func (m *machine) advance() error {
 	for m.parkErr == nil {
 		switch {
@@ -376,7 +384,7 @@ func (m *machine) wait() error {
 	if m.parkErr == nil && m.run.awaited.awaitsEvents() {
 		var next time.Time
 		if arrived, next = m.turn.Inbox.Arrived(); !next.IsZero() {
-			at = earlier(at, next.Add(time.Microsecond-1).UnixMicro()) // not before it, or this would spin
+			at = earlier(at, next.Add(time.Microsecond-1).UnixMicro()) // round up, because an early alarm would make the loop spin
 		}
 	}
 	var alarm <-chan time.Time
@@ -404,14 +412,15 @@ func (m *machine) wait() error {
 	return nil
 }
 
+// currentHeader returns the header for the next commit.
 func (m *machine) currentHeader() runlog.Header {
 	m.header.Entries, m.header.Position = len(m.log.entries), m.currentPosition()
 	h := m.header
-	m.header.Dispensable = runlog.NoEffects // it is for one commit
+	m.header.Dispensable = runlog.NoEffects // it applies to one commit only
 	return h
 }
 
-// lastHeader is for the commit that takes the turn's event.
+// lastHeader returns the header for the turn's last commit, which removes the turn's event from the inbox.
 func (m *machine) lastHeader() runlog.Header {
 	if m.header.Holding == m.eventID {
 		m.header.Holding = ""
@@ -436,6 +445,7 @@ func (m *machine) save() error {
 	return m.turn.Journal.Save(m.currentHeader(), m.takeChanged())
 }
 
+// saveOutcomes commits the run if it has unsaved changes or a postponed commit.
 func (m *machine) saveOutcomes() error {
 	if !m.unsaved && m.commitBy == 0 {
 		return nil

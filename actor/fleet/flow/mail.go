@@ -14,18 +14,18 @@ import (
 	"github.com/quorate/quorate/internal/base/names"
 )
 
-// This file sees to it that each message is received in order, parked, or reported as a stray.
+// This file ensures that each message is received in order, parked, or reported as a stray.
 
 // spareMessages is how many more messages than steps a journal may have.
 const spareMessages = 1000
 
-// addMessage puts a message into the journal, unless it is there.
+// addMessage adds a message to the journal, unless the journal already has it.
 func (m *machine) addMessage(e turn.Event) error {
 	name, value := e.Event.Kind, json.RawMessage(record.Unpack(e.Event.Data))
 	switch known, err := m.log.arrived[[2]string{name, e.Event.ID}], cmp.Or(names.Check("kind", name, maxName), checkSize(len(value))); {
 	case known != nil && known.State != runlog.Failed:
 		return nil
-	case known != nil && !e.Replayed: // messageFor has returned it
+	case known != nil && !e.Replayed: // messageFor has put it back into the inbox to be parked
 		return refuse(known.Error)
 	case err != nil:
 		return refuse(err)
@@ -43,14 +43,15 @@ func (m *machine) addMessage(e turn.Event) error {
 	return nil
 }
 
-// checkRoom refuses a message for which the journal has no room, and those of its name that follow.
+// checkRoom refuses a message for which the journal has no room. To preserve their order, it also refuses later
+// messages of the same name.
 func (m *machine) checkRoom(e turn.Event, value json.RawMessage) error {
 	name, tooMany := e.Event.Kind, len(m.log.arrived)-spareMessages >= m.MaxSteps
-	if !tooMany && m.log.bytes+maxValue <= m.MaxBytes { // then there has always been room
+	if !tooMany && m.log.bytes+maxValue <= m.MaxBytes { // no message can have been refused for lack of room
 		return nil
 	}
 	isFull := tooMany || m.log.bytes+len(value) > m.MaxBytes
-	// A message that the function takes at once is not held up by others that it never asks for.
+	// A message that the function takes at once is not blocked by others that it never receives.
 	refused := m.refusedForRoom[name] || isFull && !m.awaits(name, value)
 	if !refused {
 		var err error
@@ -65,7 +66,8 @@ func (m *machine) checkRoom(e turn.Event, value json.RawMessage) error {
 	return fleet.Permanent(fmt.Errorf("%w or for an earlier one of its name, with %d messages that were not received and %d bytes", record.ErrNoRoom, m.log.countUnread(), m.log.bytes))
 }
 
-// awaits reports whether the function waits for such a message.
+// awaits reports whether the function is waiting for a message with this name, and can decode value. It replays the
+// function if necessary.
 func (m *machine) awaits(name string, value json.RawMessage) bool {
 	if m.run == nil {
 		m.run = m.replay()
@@ -74,13 +76,13 @@ func (m *machine) awaits(name string, value json.RawMessage) bool {
 	return slices.ContainsFunc(m.run.awaited.choices(), func(o *operation) bool { return o.message == name && o.accepts(value) == nil })
 }
 
-// takeEarly takes the messages that were parked before the run's start. That costs a read, so it waits until
-// the run has to do with messages.
+// takeEarly takes the messages that were parked because they arrived before the run's start. That costs a read, so it
+// is called only once the run is known to use messages.
 func (m *machine) takeEarly() error {
 	if m.header.Mail != runlog.MailUnknown {
 		return nil
 	}
-	if len(m.log.arrived) > 0 { // by an earlier release, so the early ones would be out of order
+	if len(m.log.arrived) > 0 { // an earlier release has added these, so the early messages would be out of order
 		m.header.Mail = runlog.MailKept
 		return nil
 	}
@@ -95,8 +97,8 @@ func (m *machine) takeEarly() error {
 	}
 }
 
-// takeMissed takes the messages that were parked while the run was failed. A retry does that in its own turn, so that no
-// message that waits behind it overtakes them.
+// takeMissed takes the messages that were parked while the run was failed. It is called in the retry's turn, so that
+// later messages cannot overtake them.
 func (m *machine) takeMissed() error {
 	missed, err := m.turn.Inbox.Missed(m.log.entries)
 	if len(missed) == 0 {
@@ -114,7 +116,8 @@ func (m *machine) takeMissed() error {
 	return nil
 }
 
-// messageFor returns the message that a receive would take, or nil. It has those parked that do not decode.
+// messageFor returns the message that a receive would take, or nil. It puts messages that do not decode back into the
+// inbox, where they are parked.
 func (m *machine) messageFor(o *operation) *runlog.Entry {
 	if o.Kind != runlog.Receive || !o.Open() {
 		return nil
@@ -137,8 +140,8 @@ func (m *machine) messageFor(o *operation) *runlog.Entry {
 
 var errNotReceived = errors.New("the run has ended without receiving the message, which is parked")
 
-// strayUnread gives up the messages that a run has not received by its end. Each is either parked, or stays open in the
-// journal, so that a retry of the run receives it once.
+// strayUnread disposes of the messages that a run has not received by its end. Each is either parked, or stays open in
+// the journal, so that a retry of the run receives it exactly once.
 func (m *machine) strayUnread() error {
 	if m.log.countUnread() == 0 {
 		return nil

@@ -60,8 +60,8 @@ func (r *Run) Changed(name string) bool {
 	return isTrue(o.Entry)
 }
 
-// hasPassed reports whether a strict run had gone past a marker's place before the marker was there. That needs
-// no entry: what the run has stored behind that place shows it to each replay.
+// hasPassed reports whether a strict run had passed a marker's position before the marker was added to the code. That
+// needs no entry: each replay can see it from the entries that the run has stored after that position.
 func (r *Run) hasPassed(marker string) bool {
 	isStored := r.m.log.named[runlog.Name(runlog.Change, marker, 1)] != nil
 	if !isStored && (r.firstUnreached() != nil || r.hadReturned) {

@@ -4,17 +4,17 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/format/runlog"
 )
 
-// path is the way that a call of the function has taken through the journal.
+// path records which journal entries one call of the function has reached.
 type path struct {
-	trail         []*operation // in the order of their declaration
-	reachedBefore int          // it has come to all entries before this place
-	unreached     int          // it has come to all entries beyond this place
-	furthest      int          // the highest place that it has come to
-	disordered    bool         // it has come to an entry after a later one
-	sites         map[site]string
-	ahead         map[string]*operation // see reachable
-	aheadFilled   map[string]*operation // see mayReach
-	collector     *Run                  // see collectInputs
+	trail         []*operation          // the reached operations, in the order of their declaration
+	reachedBefore int                   // all entries before this index were reached: see firstUnreached
+	unreached     int                   // all steps after this index were reached: see lastUnreached
+	furthest      int                   // the highest index reached
+	disordered    bool                  // an entry was reached after a later one
+	sites         map[site]string       // the name used at each site, or manyNames
+	ahead         map[string]*operation // the cache of reachable
+	aheadFilled   map[string]*operation // the cache of mayReach
+	collector     *Run                  // the cache of collectInputs
 }
 
 func newPath(l *journal) path {
@@ -32,7 +32,7 @@ func (u use) entryName() string { return runlog.Name(u.kind, u.name, u.nth) }
 
 func (u use) plus(n int) use { return use{u.kind, u.name, u.nth + n} }
 
-// isStep reports whether an entry is a step of any kind: one that code comes to, other than a marker.
+// isStep reports whether an entry is a step in the widest sense: anything that the function declares, except a marker.
 func isStep(e *runlog.Entry) bool {
 	switch e.Kind {
 	case runlog.Input, runlog.Fence, runlog.Message, runlog.Change:
@@ -41,7 +41,7 @@ func isStep(e *runlog.Entry) bool {
 	return true
 }
 
-// lastUnreached returns the place of the latest step that the function has not come to, or 0.
+// lastUnreached returns the index of the latest step that the function has not reached, or 0.
 func (r *Run) lastUnreached() int {
 	for ; r.unreached > 0; r.unreached-- {
 		if e := r.m.log.entries[r.unreached]; isStep(e) && r.declared[e.Name] == nil {
@@ -51,9 +51,10 @@ func (r *Run) lastUnreached() int {
 	return r.unreached
 }
 
+// knowsOrder reports whether e has a reliable [runlog.Entry.Skips]. Entries from release 0.3 do not.
 func (m *machine) knowsOrder(e *runlog.Entry) bool { return e.Place >= m.header.OrderFrom }
 
-// firstUnreached returns the first entry that the function has yet to come to, or nil.
+// firstUnreached returns the first step or true marker that the function has not reached, or nil.
 func (r *Run) firstUnreached() *runlog.Entry {
 	for entries := r.m.log.entries; r.reachedBefore < len(entries); r.reachedBefore++ {
 		e := entries[r.reachedBefore]

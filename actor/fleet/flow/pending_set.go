@@ -7,21 +7,21 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/format/runlog"
 )
 
-// The machine looks at all choices of a wait several times in each turn. If each round of AsTheyEnd offered all that
-// remain, the loop would take quadratic time. So a field offers only a few, among which the winner must be.
+// The machine scans all choices of a wait several times in each turn. If each round of AsTheyEnd offered all remaining
+// operations, the loop would take quadratic time. So a pendingSet offers only a few, which must include the winner.
 
-// pendingSet is the operations that [AsTheyEnd] has not yielded yet.
+// pendingSet holds the operations that [AsTheyEnd] has not yielded yet.
 type pendingSet struct {
 	run        *Run
-	operations []*operation            // all that it was given
-	indexes    map[*runlog.Entry][]int // of those that remain
+	operations []*operation            // all arguments of AsTheyEnd
+	indexes    map[*runlog.Entry][]int // the indexes in operations of each entry that remains
 
-	// These are set once the function has to wait. A replay needs none of them.
+	// The fields below are set by watch, once the function has to wait. A replay needs none of them.
 	isWatched bool
 	groups    []*operationGroup
 	ended     []*operation // in the order of their ends
-	seen      int          // how many of the journal's ends it has looked at
-	offered   []*operation // what choices has returned, or nil if that is out of date
+	seen      int          // how many elements of journal.ends have been processed
+	offered   []*operation // the cached result of choices, or nil if it is out of date
 }
 
 // operationGroup holds open operations that a wait treats alike. A wait needs to watch only the first: it is the next
@@ -38,7 +38,7 @@ func newPendingSet(r *Run, operations []*operation) *pendingSet {
 
 func (f *pendingSet) has(e *runlog.Entry) bool { return f.indexes[e] != nil }
 
-// remove takes an operation out of the field, and returns its indexes.
+// remove takes an operation out of the set, and returns its indexes.
 func (f *pendingSet) remove(e *runlog.Entry) []int {
 	indexes := f.indexes[e]
 	delete(f.indexes, e)
@@ -46,7 +46,7 @@ func (f *pendingSet) remove(e *runlog.Entry) []int {
 	return indexes
 }
 
-// watch prepares the field for choices.
+// watch prepares the set for choices. It sorts the ended operations by their ends, and groups the open ones.
 func (f *pendingSet) watch() {
 	if f.isWatched {
 		return
@@ -91,7 +91,7 @@ func (f *pendingSet) compareEnds(a, b *operation) int {
 	return 0
 }
 
-// choices returns a few operations for which the machine decides as it would for all that remain.
+// choices returns a few of the remaining operations, from which the machine picks the same winner as from all of them.
 func (f *pendingSet) choices() []*operation {
 	f.noteEnds()
 	if f.offered != nil {
@@ -102,13 +102,13 @@ func (f *pendingSet) choices() []*operation {
 	}
 	if len(f.ended) > 0 {
 		f.offered = append(f.offered, f.ended[0])
-		// The latest end shows how far time has come, which can save a look into the inbox.
+		// The latest end shows how far time has advanced, which can save a read of the inbox.
 		if last := f.ended[len(f.ended)-1]; last != f.ended[0] && f.has(last.Entry) {
 			f.offered = append(f.offered, last)
 		}
 	}
 	for _, g := range f.groups {
-		// With one more than the header lists, awaitedChildren sees whether there are too many.
+		// Offer one more than the header can list, so that awaitedChildren notices if there are too many.
 		f.offered = append(f.offered, g.front(maxAwaited+1)...)
 	}
 	return f.offered

@@ -12,7 +12,8 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/sched/attempt"
 )
 
-// currentPosition returns the open step that best explains where the run stands.
+// currentPosition returns the position that operators see for the run. It describes the open operation whose state
+// comes first in [record.StepStates].
 func (m *machine) currentPosition() record.Position {
 	if m.run == nil {
 		return record.Position{}
@@ -68,8 +69,8 @@ func ignoresTimeout(o *operation) string {
 	return fmt.Sprintf("it goes on after its timeout of %s", o.policy.Timeout)
 }
 
-// hangsAt returns when the attempt counts as hung. For one that still waits for the CPU, it returns a future time at which
-// the machine has to look again, which also keeps the turn from timing out.
+// hangsAt returns when the attempt counts as hung. If the attempt is still waiting for the CPU, it returns a future
+// time at which the machine must check again, which also prevents the turn from timing out.
 func (x runningAttempt) hangsAt() int64 {
 	deadline, hasStarted := x.ctx.earliestDeadline()
 	if !hasStarted {
@@ -88,7 +89,7 @@ func (m *machine) nextHang() (at int64) {
 	return at
 }
 
-// markHung reports the steps that ignore their timeout. The next commit shows them.
+// markHung flags and logs the steps that ignore their timeout. The next commit shows them to operators.
 func (m *machine) markHung() {
 	now := time.Now().UnixMicro()
 	for _, o := range m.run.queue {

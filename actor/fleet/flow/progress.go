@@ -13,18 +13,19 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 )
 
-// The cursors of [fleet.Progress] are in their step's entry, since checkpoints end with the event of a turn.
+// A step stores the cursors of [fleet.Progress] in its journal entry. It cannot use checkpoints, because they last only
+// as long as the event of one turn.
 
 // stepContext is the context of one attempt, and its [invoke.StepEntry].
 type stepContext struct {
 	context.Context
 	step     *operation
 	outcomes chan<- outcome
-	over     chan struct{} // closed when the machine takes no more of its reports
+	over     chan struct{} // closed when the machine accepts no more cursors from this attempt
 	ended    atomic.Bool
 
 	mu       sync.Mutex
-	cursors  map[string]json.RawMessage // as they are stored; the map is replaced, never changed
+	cursors  map[string]json.RawMessage // the stored cursors; the map is replaced, never changed
 	deadline time.Time                  // zero while the step waits for the CPU
 }
 
@@ -62,7 +63,8 @@ func (c *stepContext) Value(key any) any {
 	return c.Context.Value(key)
 }
 
-// end sends the outcome. Only the first counts: that of the step, or of an operator who gives it up.
+// end sends the attempt's outcome to the machine. Only the first call counts, which comes either from the step, or from
+// an operator who abandons a hung step.
 func (c *stepContext) end(o outcome) {
 	if !c.ended.Swap(true) {
 		c.outcomes <- o
@@ -129,7 +131,7 @@ func (m *machine) refuseCursor(r *report) {
 
 func sizeOfCursors(cursors map[string]json.RawMessage) (size int) {
 	for name, text := range cursors {
-		if name != record.KeptByCursors { // which has a limit of its own
+		if name != record.KeptByCursors { // that cursor has its own limit
 			size += len(name) + len(text)
 		}
 	}

@@ -6,8 +6,9 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/format/runlog"
 )
 
-// indexesToReopen returns the entries that a retry has to reopen if the run has failed by a child: see runlog.Header.Reopens. It
-// returns nil if the run has failed otherwise, or if the failure has had a consequence that a retry cannot take back.
+// indexesToReopen returns the entries that a retry must reopen if a child's error has failed the run: see
+// [runlog.Header.Reopens]. It returns nil if the run has failed for another reason, or if the failure has had a
+// consequence that a retry cannot revert.
 func (m *machine) indexesToReopen() (indexes []int) {
 	r := m.run
 	failedStep := r.declared[r.failedStep]
@@ -38,7 +39,8 @@ func (r *Run) mayRepeatChild(o *operation) bool {
 	return hasFailed && isLastSeen && !o.raced && !o.Withdrawn
 }
 
-// continueAfterReopen is for the first turn after an operator has reopened those entries. The end of a child may bring that.
+// continueAfterReopen reverts the failure's display in the first turn after an operator has reopened the entries in
+// [runlog.Header.Reopens]. Any event may start that turn, including the end of a child.
 func (m *machine) continueAfterReopen() error {
 	if m.header.Reopens == nil {
 		return nil

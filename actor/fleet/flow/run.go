@@ -25,75 +25,75 @@ import (
 type Run struct {
 	m *machine
 
-	// The function has a goroutine of its own, so that runtime.Goexit can unwind it, which recover cannot
-	// stop. The function and the machine never execute at the same time: each hands over through a channel.
+	// The function has its own goroutine, so that runtime.Goexit can unwind it, which recover cannot stop. The function
+	// and the machine never execute at the same time: each hands over control through a channel.
 	resume    chan struct{}
 	paused    chan struct{}
 	executing atomic.Bool
 	unwinding bool
 
 	uses         map[string]int        // how often the function has used each name
-	declared     map[string]*operation // what the function has come to, by the entry's numbered name
-	reservedKeys map[string]string     // the ends of the keys that NextKey has returned, by the step's unnumbered name
+	declared     map[string]*operation // the operations that the function has reached, by numbered name
+	reservedKeys map[string]string     // the key suffixes that NextKey has returned, by the step's unnumbered name
 	queue        []*operation          // steps and children to start or finish
 	undos        []*operation          // in the order in which the function has registered them
 	sawCancel    bool                  // a wait has returned ErrCancelled to the function
-	cancelErrors int                   // how often the function has got ErrCancelled
+	cancelErrors int                   // how often the function has received ErrCancelled
 	path
 	strictPath
 	display
 	clock   clock
 	logging logging
 
-	// These tell why the function has paused. It waits if awaited is set, and cannot go on if fault is set, which
-	// parks the run or leaves it to other code. Otherwise it has returned result, next or failure.
+	// These fields say why the function has paused. If awaited is set, it is waiting. If fault is set, it cannot
+	// continue, and the run is parked or left to other code. Otherwise it has returned result, next or failure.
 	awaited    *operation
 	fault      error
 	result     json.RawMessage
-	next       *turn.Input // if it continues as new
+	next       *turn.Input // the next input, if the run continues as new
 	failure    *runlog.Error
-	failedStep string // the step whose error it returned, or else the last whose failure it saw
+	failedStep string // the step whose error the function has returned, or else the last whose failure it saw
 
 	returned any // a pointer to what result encodes, or nil
 
 	concluded   bool // the entries that were open at the function's return have been ended
-	compensates bool // the function has come to an Undo or Finally
+	compensates bool // the function has reached an Undo or Finally
 	lacksEffect bool // the cancelled run has left out an Exec or Publish, so it must not succeed
 
 	dry     bool // this is a dry run, which must not change the journal
-	unknown int  // operations of a dry run that the journal lacks
+	unknown int  // how many operations of a dry run the journal lacks
 	search  *undoSearch
 	scout   *scout
 }
 
-// operation is an entry of the journal together with what the code says about it.
+// operation is a journal entry together with what one call of the function has declared for it.
 type operation struct {
 	*runlog.Entry
 	run        *Run
 	isDetached bool // the entry is not in the journal, and never runs
-	raced      bool // it was given to First
-	isAwaited  bool // in a dry run, the function has come to wait for it
-	isReceived bool // the function has got its outcome
-	seenAt     int  // how many operations were declared when the function first got this one's error
+	raced      bool // the operation was passed to First
+	isAwaited  bool // the function of a dry run has waited for it
+	isReceived bool // the function has received its outcome
+	seenAt     int  // len(Run.declared) when the function first received its error, or 0
 	position
 
-	do     func(ctx context.Context, key string) (json.RawMessage, error) // of a step or compensation
+	do     func(ctx context.Context, key string) (json.RawMessage, error) // the code of a step or compensation
 	policy attempt.Policy
 
-	message string // of a receive
-	accepts func(json.RawMessage) error
+	message string                      // the name of the message that a receive waits for
+	accepts func(json.RawMessage) error // returns why the receive cannot decode a value, or nil
 
-	to     effects.Address // of a child or call; of an answer, the kind
+	to     effects.Address // the target of a child or call; an answer sets only Kind, to its question
 	input  turn.Input
-	digest string // of this replay's input
-	mayAsk bool   // if the callee is a workflow, it must take the call for a question, not for a message
+	digest string // the digest of the input in this replay
+	mayAsk bool   // a workflow callee must treat the call as a question, not as a message
 
-	decide func(input record.Payload) (reply json.RawMessage, err error) // of an answer
+	decide func(input record.Payload) (reply json.RawMessage, err error) // the callback of an Answer
 
-	candidates []*operation // of First
-	pending    *pendingSet  // of a round of AsTheyEnd that had to wait, in place of rivals
+	candidates []*operation // the futures passed to First
+	pending    *pendingSet  // replaces candidates in a round of AsTheyEnd that had to wait
 
-	soleChoice [1]*operation // the room for what choices returns, since a step is asked for that ten times
+	soleChoice [1]*operation // backs the result of choices, which is called about ten times per step
 }
 
 // ID returns the id of the run's execution.
@@ -108,8 +108,8 @@ func (r *Run) NextKey(step string) string {
 	}
 	base := runlog.Name(runlog.Step, step, 1)
 	last := r.declared[runlog.Name(runlog.Step, step, r.uses[base])]
-	// A promise holds until its step is declared. But if release 0.3 has added the last use of the name, the key is
-	// worked out anew, so that a replay gets the key that release 0.3 has returned.
+	// A key stays reserved until its step is declared. But if release 0.3 has added the last use of the name, the key
+	// is computed again, so that a replay gets the key that release 0.3 returned.
 	if r.reservedKeys[base] == "" || last != nil && !r.m.knowsOrder(last.Entry) {
 		r.reservedKeys[base] = runlog.Name(runlog.Step, step, r.uses[base]+1)
 	}
@@ -134,6 +134,7 @@ func (m *machine) dryRun(search *undoSearch, scout *scout) *Run {
 	return r
 }
 
+// start calls the function in a new goroutine, and returns r once the function has paused or ended.
 func (m *machine) start(r *Run) *Run {
 	r.m, r.resume, r.paused = m, make(chan struct{}), make(chan struct{})
 	r.uses, r.declared = make(map[string]int), make(map[string]*operation, len(m.log.named))
@@ -146,11 +147,12 @@ func (m *machine) start(r *Run) *Run {
 	return r
 }
 
-// call is the function's goroutine. It must not be inlined, since enter looks for it on the stack.
+// call is the function's goroutine. It must not be inlined, because enter searches the stack for it.
 //
 //go:noinline
 func (r *Run) call() {
-	// crashErr keeps this value only if runtime.Goexit ends the goroutine. Otherwise it becomes a panic's error, or nil.
+	// crashErr keeps this value only if runtime.Goexit ends the goroutine. Otherwise it becomes a panic's error, or
+	// nil.
 	crashErr := errors.New("the workflow has ended its goroutine")
 	defer func() {
 		if !r.unwinding {
@@ -187,14 +189,14 @@ func (r *Run) call() {
 	}
 }
 
-// proceed lets the waiting function go on until it pauses again.
+// proceed lets the waiting function continue until it pauses again.
 func (r *Run) proceed() {
 	r.awaited = nil
 	r.resume <- struct{}{}
 	<-r.paused
 }
 
-// unwind ends the function if it waits.
+// unwind ends the function's goroutine if it is waiting, which runs its deferred calls. r may be nil.
 func (r *Run) unwind() {
 	if r != nil && r.awaited != nil {
 		r.unwinding = true
@@ -205,8 +207,8 @@ func (r *Run) unwind() {
 
 // The methods below are for the function's goroutine.
 
-// require parks the run if there is an error. It then ends the function's goroutine, and does not return. It returns
-// all the same in a goroutine of the application's: see enter.
+// require parks the run if err is not nil. It then ends the function's goroutine, and does not return. It does return
+// if the caller is a goroutine that the application has started: see enter.
 func (r *Run) require(what, name string, err error) {
 	if err != nil {
 		r.abort(fleet.Permanent(fmt.Errorf("%s %.250q: %w", what, name, err)))
@@ -221,6 +223,7 @@ func (r *Run) requireFit(kind runlog.Kind, name string, err error) {
 	r.require(string(kind), name, err)
 }
 
+// abort ends the function's goroutine with a fault. Like require, it returns only on another goroutine.
 func (r *Run) abort(fault error) {
 	if r.enter() {
 		r.fault, r.unwinding = fault, true
@@ -229,7 +232,7 @@ func (r *Run) abort(fault error) {
 }
 
 // declare finds the entry for the next use of a name, or adds one. Where no entry may be added, as in a dry run, it
-// returns a detached operation, which looks cancelled.
+// returns a detached operation, which has the state Cancelled.
 func (r *Run) declare(kind runlog.Kind, name string) (o *operation, isNew bool) {
 	if !r.enter() {
 		return r.detached(kind, name), false
@@ -299,6 +302,8 @@ func (r *Run) declare(kind runlog.Kind, name string) (o *operation, isNew bool) 
 // far a dry run goes beyond the journal.
 const closingSteps = 1000
 
+// add appends an entry for a new operation. It stops the function instead if the journal is full, or does not match the
+// code. In a closing run, most new entries are cancelled at once.
 func (r *Run) add(kind runlog.Kind, name string) *runlog.Entry {
 	m := r.m
 	if r.isStrict() {
@@ -312,13 +317,13 @@ func (r *Run) add(kind runlog.Kind, name string) *runlog.Entry {
 	over := len(m.log.named) - m.MaxSteps
 	isFull := over >= 0 || m.log.bytes >= m.MaxBytes
 	if over >= closingSteps || isFull && !m.isClosing() {
-		// Whatever mends a runaway loop leaves the loop's steps unreached. Forget the build, so that this is not taken
+		// The fix for a runaway loop leaves the loop's steps unreached. Clear the build, so that this is not mistaken
 		// for a function that is not deterministic.
 		m.header.Build = ""
 		r.require(string(kind), name, m.log.errFull())
 	}
 	e := m.log.add(&runlog.Entry{Kind: kind, Name: name, Skips: r.lastUnreached()})
-	// A step that a deployment has added must not cut off the way to the compensations.
+	// A step that a deployment has added must not block the path to the compensations.
 	catchesUp := kind == runlog.Step && !r.sawCancel && len(r.undos) < m.log.undos
 	startsWhileClosing := runsWhileClosing(kind) || kind == runlog.Change || catchesUp
 	if m.isClosing() && !startsWhileClosing {

@@ -29,13 +29,14 @@ func WithSharedCommit() fleet.Option {
 }
 
 const (
-	// maxCommitDelay is for how long a commit may be put off.
+	// maxCommitDelay is how long a commit may be postponed.
 	maxCommitDelay = 100 * time.Millisecond
-	// maxChanges bounds what is put off, since each start looks through it. A step makes three.
+	// maxChanges limits the changes in a postponed commit, because each start of a step scans them. A step makes three
+	// changes.
 	maxChanges = 300
 )
 
-// postponeCommit notes that the journal has a change which may wait for a later commit.
+// postponeCommit records that the journal has a change which may wait for a later commit.
 func (m *machine) postponeCommit() {
 	if m.commitBy == 0 {
 		m.commitBy = dueAfter(maxCommitDelay)
@@ -47,10 +48,10 @@ func (m *machine) mustSave() bool {
 	return m.unsaved || m.commitBy != 0 && time.Now().UnixMicro() >= m.commitBy
 }
 
-// saveStarts makes the commit that goes before steps start. The commit is put off while the only changed entries are
-// those of steps with [WithSharedCommit]. It reports whether the steps may start.
+// saveStarts makes the commit that precedes the start of steps, and reports whether the steps may start. It postpones
+// the commit as long as only steps with [WithSharedCommit] have changed.
 func (m *machine) saveStarts() (mayStart bool, _ error) {
-	needsCommit := func(e *runlog.Entry) bool { // the input is in the turn's event too
+	needsCommit := func(e *runlog.Entry) bool { // the input needs none, because the turn's event also holds it
 		o := m.run.declared[e.Name]
 		sharesCommit := o != nil && o.Entry == e && o.policy.SharedCommit
 		return e.Kind != runlog.Input && !sharesCommit
@@ -71,8 +72,8 @@ func (m *machine) saveStarts() (mayStart bool, _ error) {
 	return m.turn.Worker.Resume(), nil
 }
 
-// saveBeforeEffects stores the start of a step that has asked for effects, if the commit of that start may have been
-// put off. Should the database refuse the effects, the step's outcome is stored separately, and that works only for an
+// saveBeforeEffects stores the start of a step that has requested effects, if the commit of that start may have been
+// postponed. If the database refuses the effects, the step's outcome is stored separately, and that works only for an
 // entry that the stored header already counts.
 func (m *machine) saveBeforeEffects(o outcome) error {
 	if o.asked == nil || !o.step.policy.SharedCommit || m.commitBy == 0 {

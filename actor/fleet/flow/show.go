@@ -49,7 +49,8 @@ func (r *Run) Label(name, value string) {
 
 const maxLabels = 100
 
-// label is the last value of a name. Each use is stored, since a step may have set another value meanwhile.
+// label is the latest value of a label, and how often the function has set it. Each use is written even if the value is
+// the same, because a step may have set another value meanwhile.
 type label struct {
 	value string
 	uses  int
@@ -59,10 +60,10 @@ type label struct {
 type display struct {
 	shown           *any
 	labels          map[string]label
-	isDisplayStaged bool // since the function last paused
+	isDisplayStaged bool // stageDisplay has run since the function last paused
 }
 
-// stageDisplay lets the next commit store the function's display. A display that cannot be stored does not keep a
+// stageDisplay adds the function's display to the next commit. A display that cannot be stored does not prevent a
 // cancelled run from compensating.
 func (m *machine) stageDisplay() error {
 	// The last display was stored with the failure. A replay for the compensations may end earlier, if the code has changed.
@@ -80,6 +81,8 @@ func (m *machine) stageDisplay() error {
 	return err
 }
 
+// stageStatusAndLabels adds the status and the changed labels to the next commit. The header holds a digest of each
+// label, so that a replay does not write it again.
 func (m *machine) stageStatusAndLabels() error {
 	r := m.run
 	if r.shown != nil {
@@ -111,7 +114,8 @@ func (m *machine) stageStatusAndLabels() error {
 	return nil
 }
 
-// revertDisplay removes what a function has shown only on its way to a failure, which a retry has taken back.
+// revertDisplay is called after a retry. It removes the labels and the status that the function set only after the
+// failure.
 func (m *machine) revertDisplay() error {
 	dry := m.dryRun(nil, nil)
 	for _, name := range slices.Sorted(maps.Keys(m.header.Labels)) {

@@ -35,7 +35,7 @@ func Do[T any](r *Run, name string, do func(ctx context.Context, key string) (T,
 	if f.o.isDetached {
 		return f.Await()
 	}
-	return f.await() // Go has checked the goroutine, which takes a walk of the stack
+	return f.await() // Go has already checked the goroutine, which costs a walk of the stack
 }
 
 // Go is like [Do], but returns a future instead of waiting. The step starts when the workflow function next waits. Up
@@ -91,6 +91,7 @@ func (r *Run) Undo(name string, undo func(ctx context.Context, key string) error
 	r.register(name, undo, false, opts)
 }
 
+// register implements Undo and, if final is true, Finally.
 func (r *Run) register(name string, undo func(ctx context.Context, key string) error, final bool, opts []fleet.Option) {
 	o := r.declareCode(runlog.Undo, name, undo != nil, opts)
 	r.compensates = true
@@ -105,6 +106,7 @@ func (r *Run) register(name string, undo func(ctx context.Context, key string) e
 	}
 }
 
+// declareCode is [Run.declare] for a step or compensation. It parks the run if the function or an option is invalid.
 func (r *Run) declareCode(kind runlog.Kind, name string, hasFunction bool, opts []fleet.Option) *operation {
 	policy, err := r.m.policy(opts)
 	if !hasFunction {

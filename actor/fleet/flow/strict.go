@@ -9,40 +9,45 @@ import (
 	"github.com/quorate/quorate/internal/base/errortext"
 )
 
-// Somebody may change a workflow and forget to raise its version. So the replay of a run is strict: the
-// function has to come to all stored entries before it adds one, waits or ends. The code that stored them does, since
-// it added each under the same rule, and gets the same results again. Any other code is stopped before it has had an
-// effect, and its turn stores nothing. So the run goes on as if nothing had happened once fitting code is back.
+// Somebody may change a workflow and forget to raise its version. So the replay of a run is strict: the function must
+// reach all stored entries before it adds one, waits or ends. The code that stored the entries passes this test,
+// because it added each under the same rule, and gets the same results again. Code that fails the test is stopped
+// before it has any effect, and its turn stores nothing. So the run continues unharmed once matching code is deployed.
 
-// strictPath is what a strict replay knows of its way.
+// strictPath is the state that only a strict replay needs.
 type strictPath struct {
-	hadReturned   bool            // an earlier call of the function has, and compensations or a Finally have followed
-	passedMarkers map[string]bool // the markers that the run had passed before they were there
+	hadReturned   bool            // an earlier call of the function has returned, and compensations or a Finally followed
+	passedMarkers map[string]bool // the markers that the run had passed before they were added to the code
 
-	// These hold the digests of the children and calls whose input is not the stored one: as stored, and as it is now.
+	// For the children and calls whose input differs from the stored input, lostInputs holds the stored digests, and
+	// givenInputs the current ones.
 	lostInputs, givenInputs map[string]bool
 }
 
-// isStrict reports whether this call of the function follows that rule. Only [Check] sends a scout into a run that is not lenient.
+// isStrict reports whether this call of the function must reach all stored entries. A scout is never strict, but only
+// [Check] uses scouts on a run that is not lenient.
 func (r *Run) isStrict() bool { return !r.m.isLenient() && r.scout == nil }
 
-// requireAllReached stops a function that is about to add an entry, or to wait for one, too early.
+// requireAllReached stops a function that is about to add an entry, or to wait, before it has reached all stored
+// entries. does describes the action for the error.
 func (r *Run) requireAllReached(does string, kind runlog.Kind, name string) {
 	if e := r.firstUnreached(); e != nil {
 		r.abort(r.m.errMisfit(e, fmt.Sprintf("%s the %s %q first", does, kind, name)))
 	}
 }
 
-// requireOpenEnd stops a function that would add an entry behind the place where it has returned before. That would come
-// after the run has begun to clean up. A panic that was overlooked is no such place, since a fix gets past it.
+// requireOpenEnd stops a function that would add an entry after the point at which it has returned before, because the
+// run has already begun to clean up. An ignored panic (see ignoresPanic) is not such a point, because fixed code gets
+// past it.
 func (r *Run) requireOpenEnd(kind runlog.Kind, name string) {
 	if r.hadReturned && !r.m.header.CancelledTwice {
 		r.abort(fmt.Errorf("%w: version %d has returned, and this code goes on to the %s %q; %s", record.ErrOtherVersion, r.Version(), kind, name, restoreCode))
 	}
 }
 
-// faultAtEnd returns why a function that has ended cannot go on, or nil. A panic or an unreadable value before the end of
-// the journal parks nothing, since other code has got past that place.
+// faultAtEnd returns why the run cannot continue after its function has ended, or nil. A panic or an unreadable value
+// before the end of the journal does not park the run. Other code has got past that point, so the run waits for that
+// code.
 func (r *Run) faultAtEnd() error {
 	e := r.firstUnreached()
 	switch {
@@ -54,8 +59,8 @@ func (r *Run) faultAtEnd() error {
 	return r.m.errMisfit(e, "returns before it")
 }
 
-// requirePlace stops a function that comes to a use of a repeated name out of order. Only their order tells such uses
-// apart, so they would get each other's results.
+// requirePlace stops a function that reaches a use of a repeated name out of order. Only their order distinguishes such
+// uses, so they would get each other's results.
 func (r *Run) requirePlace(u use, e *runlog.Entry) {
 	if u.kind == runlog.Change {
 		return
@@ -71,7 +76,7 @@ func (r *Run) requirePlace(u use, e *runlog.Entry) {
 }
 
 // requireOwnInput stops a function that is about to give the next child or call of a name the input of another one, as
-// after an insertion into a list. An input that merely differs is no reason, since it may hold the time.
+// happens after an insertion into a list. An input that merely differs is allowed, because it may hold the time.
 func (r *Run) requireOwnInput(kind runlog.Kind, name, digest string) {
 	stored := ""
 	if e := r.m.log.named[runlog.Name(kind, name, r.uses[runlog.Name(kind, name, 1)]+1)]; e != nil {
@@ -97,7 +102,8 @@ func (r *Run) requireOwnInput(kind runlog.Kind, name, digest string) {
 
 const restoreCode = "restore the code of that version, and give the change a new one with flow.WithVersion"
 
-// errMisfit returns the error that leaves a run to other code, because of what this code does about an entry.
+// errMisfit returns the error that leaves a run to other code. does describes what this code does instead of reaching
+// e.
 func (m *machine) errMisfit(e *runlog.Entry, does string) error {
 	fix := restoreCode
 	if m.isFromThisBuild(e) {
@@ -106,7 +112,7 @@ func (m *machine) errMisfit(e *runlog.Entry, does string) error {
 	return fmt.Errorf("%w: version %d has stored the %s %q, and this code %s; %s", record.ErrOtherVersion, m.header.Version, e.Kind, e.Name, does, fix)
 }
 
-// mustStoreNothing reports whether the code has turned out not to fit before the turn has started a step.
+// mustStoreNothing reports whether the code turned out not to match the journal before the turn started any step.
 func (m *machine) mustStoreNothing() bool {
 	return errors.Is(m.parkErr, record.ErrOtherVersion) && m.firstStepAt.IsZero()
 }

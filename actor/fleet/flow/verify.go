@@ -11,10 +11,12 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 )
 
-// verifyEach is the length of a journal up to which each pause is verified. Beyond it that would take quadratic time.
+// verifyEach is the journal length up to which every pause is verified. Doing so for longer journals would take
+// quadratic time.
 const verifyEach = 100
 
-// isVerificationDue is called at each pause. The end is always verified, which compares the whole path.
+// isVerificationDue counts a pause of the function, and reports whether to verify it. The function's end is always
+// verified, which compares the whole path.
 func (m *machine) isVerificationDue() bool {
 	n := len(m.log.entries)
 	m.unverified++
@@ -29,14 +31,14 @@ func (m *machine) isVerificationDue() bool {
 	return true
 }
 
-// verify replaces the paused function by a replay, and returns an error unless that took the same path.
+// verify replaces the paused function with a replay, and returns an error unless the replay takes the same path.
 func (m *machine) verify() error {
 	first := m.run
 	pause, waited := first.describePause(), first.awaited != nil
 	first.unwind()
 	m.run = m.replay()
 	hasLeftPath := errors.Is(m.run.fault, record.ErrOtherVersion)
-	if hasLeftPath { // no other code would do better
+	if hasLeftPath { // this same code wrote the journal, so waiting for other code would not help
 		return fleet.Permanent(fmt.Errorf("the workflow is not deterministic: %s", record.CodeAwaited(m.run.fault.Error())))
 	}
 	if m.run.fault != nil {
@@ -64,9 +66,9 @@ func (m *machine) verify() error {
 	return nil
 }
 
-// haveSameSteps reports whether a call of the function and its replay come to the same entries.
+// haveSameSteps reports whether a call of the function and its replay reach the same entries.
 func (m *machine) haveSameSteps(first, replay *Run) bool {
-	if !m.isLenient() { // the replay has come to all that the first call has
+	if !m.isLenient() { // a strict replay has reached every entry of the first call
 		return len(first.declared) == len(replay.declared)
 	}
 	return m.reaches(slices.Concat(first.trail, replay.trail))

@@ -43,7 +43,7 @@ func (w *workflow) setVersion(h *runlog.Header) {
 	h.IsLenient = w.Lenient && h.Version == 0
 }
 
-// isLenient reports whether the run follows the rules in guess.go, and not those in strict.go.
+// isLenient reports whether the run follows the rules in guess.go instead of the rules in strict.go.
 func (m *machine) isLenient() bool { return m.header.IsLenient }
 
 // checkVersion returns an error unless the code serves a run's version.

@@ -9,16 +9,17 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/format/runlog"
 )
 
-// What a step has emitted is taken back if the step comes to nothing. That happens before the commit which stores its
-// end, so a crash in between repeats it.
+// The stream entries that a step has emitted are voided if the step ends without a result. That happens before the
+// commit that stores the step's end, so a crash in between only repeats the voiding.
 
-// takeChanged returns the entries for the next commit.
+// takeChanged voids the streams of the steps that have ended without a result, and returns the journal entries for the
+// next commit.
 func (m *machine) takeChanged() []*runlog.Entry {
 	m.voidEndedSteps()
 	return m.log.takeChanged()
 }
 
-// voidEndedSteps takes back the entries of the steps that have come to nothing since the last commit.
+// voidEndedSteps voids the stream entries of the steps that have ended without a result since the last commit.
 func (m *machine) voidEndedSteps() {
 	var voids []stream.Void
 	for _, e := range m.log.changed {
@@ -32,7 +33,8 @@ func (m *machine) voidEndedSteps() {
 	}
 }
 
-// voidOf selects the entries of a step. If a retry of the run may go on with it, the pages before its cursors stay.
+// voidOf selects the stream entries of a step for voiding. If a retry of the run may continue the step, the pages
+// before its cursors are not selected.
 func voidOf(keyPrefix string, step *runlog.Entry, mayContinue bool) stream.Void {
 	v := stream.Void{Key: keyPrefix + step.KeySuffix()}
 	cursors := maps.Clone(step.Cursors)
@@ -44,14 +46,16 @@ func voidOf(keyPrefix string, step *runlog.Entry, mayContinue bool) stream.Void 
 	return v
 }
 
-// mustBeVoided reports whether an entry is a step that has failed for good, was withdrawn, or was left behind by the
-// run's end. One that was cancelled with its run keeps its entries: who stops an answer wants to see how far it has come.
+// mustBeVoided reports whether e is a step that has failed permanently, was cancelled by the function, or was abandoned
+// at the run's end. A step that was cancelled with its run is not voided, because a user who stops a streamed answer
+// wants to see the part that was produced.
 func mustBeVoided(e *runlog.Entry, runIsCancelled bool) bool {
 	wasGivenUp := e.State == runlog.Cancelled && !runIsCancelled
 	return e.Kind == runlog.Step && (e.State == runlog.Failed || wasGivenUp)
 }
 
-// voidOnFinalRefusal adds the taking back to [turn.Effects.Refused], whose commit comes after the turn.
+// voidOnFinalRefusal wraps a [turn.Effects.Refused] function, so that it also voids the step's stream entries if the
+// refusal fails the step permanently. voidEndedSteps cannot do that, because the commit comes after the turn.
 func (m *machine) voidOnFinalRefusal(refused func(error) (*runlog.Entry, error)) func(error) (*runlog.Entry, error) {
 	call, prefix := invoke.CallOf(m.ctx), m.keyPrefix
 	return func(refusal error) (*runlog.Entry, error) {

@@ -23,24 +23,24 @@ func (o *operation) choices() []*operation {
 	return o.soleChoice[:]
 }
 
-// endTime is when and how an operation has ended, or will unless something comes before.
+// endTime describes when and how an operation has ended, or when it will end unless an event arrives first.
 type endTime struct {
 	at    int64
 	by    endCause
-	order int // of an event, or 0
+	order int // the Entry.Order of an event, or 0
 }
 
 type endCause uint8
 
 const (
-	byNothing endCause = iota
-	byEvent            // a message, or the end of a child
-	byEnd              // of a step or sleep
-	byDeadline
+	byNothing  endCause = iota // the end is not known yet
+	byEvent                    // a message, call, reply or child's end has arrived
+	byEnd                      // a step or sleep has ended
+	byDeadline                 // the operation is open, and ends at its deadline
 )
 
-// before goes by the inbox between events, since senders' clocks differ. At the same time an event comes
-// first: a step may have sent it.
+// before reports whether a comes before b. Two events are compared by their order in the inbox, because their senders'
+// clocks may differ. If the times are equal, an event comes first, because the step may have sent it.
 func (a endTime) before(b endTime) bool {
 	switch {
 	case a.order > 0 && b.order > 0:
@@ -67,8 +67,8 @@ func (m *machine) endTimeOf(o *operation) endTime {
 	return endTime{at: o.Ended, by: byEnd}
 }
 
-// firstChoice returns the choice of o that ends first as far as the run knows, or nil, and whether that is
-// certain. It is not while an earlier event may be in the inbox.
+// firstChoice returns the choice of o that ends first as far as the run knows, or nil. certain is false if that end is
+// still in the future, or if an earlier event may be in the inbox.
 func (m *machine) firstChoice(o *operation) (winner *operation, first endTime, certain bool) {
 	known, listens := time.Now().UnixMicro(), o.awaitsEvents()
 	if listens {
@@ -76,7 +76,7 @@ func (m *machine) firstChoice(o *operation) (winner *operation, first endTime, c
 	}
 	for _, choice := range o.choices() {
 		end := m.endTimeOf(choice)
-		if end.by == byEvent || end.by == byEnd && !listens { // it shows that time has come this far
+		if end.by == byEvent || end.by == byEnd && !listens { // this end proves that time has advanced this far
 			known = max(known, end.at)
 		}
 		if end.by != byNothing && (winner == nil || end.before(first)) {
@@ -86,7 +86,7 @@ func (m *machine) firstChoice(o *operation) (winner *operation, first endTime, c
 	return winner, first, winner != nil && first.at <= known
 }
 
-// tryEndWait ends an operation if that takes no more waiting, and reports whether it has ended.
+// tryEndWait ends an operation if that takes no more waiting, and reports whether the operation has ended.
 func (m *machine) tryEndWait(o *operation) bool {
 	if !o.Open() {
 		return true
@@ -104,7 +104,7 @@ func (m *machine) tryEndWait(o *operation) bool {
 	return true
 }
 
-// complete ends a sleep or receive that is ready.
+// complete ends a sleep that is due, or a receive or answer that has a message or has timed out.
 func (m *machine) complete(o *operation) {
 	switch message := m.messageFor(o); {
 	case o.Kind == runlog.Sleep:
@@ -119,7 +119,7 @@ func (m *machine) complete(o *operation) {
 	}
 }
 
-// nextWake returns when a run without executing steps has something to do, or 0.
+// nextWake returns when a run without executing steps next needs a turn, or 0.
 func (m *machine) nextWake() int64 {
 	if m.hasReturnedMessage && m.run.awaited == nil {
 		return time.Now().UnixMicro()
@@ -127,7 +127,7 @@ func (m *machine) nextWake() int64 {
 	return earlier(earlier(m.nextDeadline(), m.nextAttempt()), m.nextPoll())
 }
 
-// nextAlarm is nextWake while steps execute.
+// nextAlarm returns when a run with executing steps next has a deadline or an attempt to handle, or 0.
 func (m *machine) nextAlarm() (at int64) {
 	if m.parkErr == nil {
 		at = m.nextDeadline()
@@ -138,13 +138,14 @@ func (m *machine) nextAlarm() (at int64) {
 	return at
 }
 
-// nextDeadline returns when the function's wait ends unless an event comes before, or 0. That may have passed:
-// the run's timer is delivered behind such events.
+// nextDeadline returns when the function's wait ends unless an event arrives first, or 0. The time may be in the past.
+// The run's timer is then delivered after any earlier events.
 func (m *machine) nextDeadline() int64 {
 	_, first, _ := m.firstChoice(m.run.awaited)
 	return first.at
 }
 
+// nextAttempt returns when the next queued step may start, or 0 if all queued steps are executing.
 func (m *machine) nextAttempt() (at int64) {
 	for _, o := range m.run.queue {
 		if !m.isExecuting(o) {

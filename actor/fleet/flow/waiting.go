@@ -10,32 +10,35 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/format/runlog"
 )
 
-// A call that finds its run busy waits until the function next waits for something else than a step. It is never in the journal.
+// A question's call that finds its run busy waits until the function next waits for something other than a step. A
+// waiting call is never in the journal.
 //
-// While a turn lasts, such calls are in its list. When it ends, they are still in the inbox and get turns of their own. Only the
-// turn's own event has to go, so that call is held: it is sent again, due with the run's timer. If the run then goes on
-// earlier, it recalls the held calls, which gives them back the places that they had when they were sent.
+// During a turn, such calls are in questions.waiting. When the turn ends, they are still in the inbox, and get their
+// own turns. Only the turn's own event must be removed, so that call is deferred ("held" in the documentation of
+// [Answer]): it is sent again, due at the same time as the run's timer. If the run continues earlier, it recalls the
+// deferred questions, which restores their original positions in the inbox.
 
-// questions is what a turn knows of the calls to its run.
+// questions is a turn's state for the calls of its run's questions.
 type questions struct {
-	waiting []turn.Event // not decided yet, in order; the turn's own comes first
+	waiting []turn.Event // the undecided calls, in order; the turn's own comes first
 	ownCall ownCall
-	// answering tells that a call was accepted, and its reply is not stored yet.
+	// answering is true if a call was accepted, and its reply is not stored yet.
 	answering bool
-	// callToPark is the turn's own call in the state ownCallToPark.
+	// callToPark is the turn's own call, if ownCall is ownCallToPark.
 	callToPark turn.Event
 }
 
-// ownCall is how it stands with a turn's own event, if that is a question.
+// ownCall is the state of a turn's own event, if that event is a question's call.
 type ownCall uint8
 
 const (
-	ownCallFresh     ownCall = iota // the run has done nothing since it came
-	ownCallOvertaken                // the run has gone on while it waited
-	ownCallToPark                   // it was outrun and is to be parked, which takes another turn
+	ownCallFresh     ownCall = iota // the run has done nothing since the call arrived
+	ownCallOvertaken                // the run has continued while the call waited
+	ownCallToPark                   // the call was overtaken and must be parked, which takes another turn
 )
 
-// isBusy reports whether the function waits for a step, only sleeps beside one, or is about to begin again.
+// isBusy reports whether calls must wait. They must if the function is waiting for a step, only sleeps while a step is
+// open, or is about to continue as new.
 func (m *machine) isBusy() bool {
 	switch {
 	case m.isClosing():
@@ -60,7 +63,7 @@ func (m *machine) awaitedAnswer() *operation {
 	return nil
 }
 
-// hasCallsToDecide reports whether calls wait, and the function is where they are decided.
+// hasCallsToDecide reports whether calls are waiting, and the run can decide the first one now.
 func (m *machine) hasCallsToDecide() bool {
 	if len(m.waiting) == 0 {
 		return false
@@ -74,19 +77,20 @@ func (m *machine) hasCallsToDecide() bool {
 	return m.isLenient() && m.cannotBeAnsweredSoon(m.waiting[0])
 }
 
-// mayHaveCall reports whether a call that came before the timeout of an answer may still have to be decided.
+// mayHaveCall reports whether a call that was sent before an answer's timeout may still have to be decided.
 func (m *machine) mayHaveCall(answer *operation) bool {
 	firstIsInTime := len(m.waiting) > 0 && arrival(m.waiting[0]) <= answer.Due
 	return firstIsInTime || m.header.HeldUntil != 0 || len(m.log.unread[answer.to.Kind]) > 0
 }
 
-// recallDeferredQuestions makes the held calls due.
+// recallDeferredQuestions makes the deferred calls of questions due again.
 func (m *machine) recallDeferredQuestions() error {
 	until := m.header.HeldUntil
 	if until == 0 {
 		return nil
 	}
-	// If the inbox has come to their time, they are before later calls, and before any deadline that this turn sets.
+	// If the turn's event was due no earlier than the deferred calls, nothing has to move. They already precede later
+	// calls, and any deadline that this turn sets.
 	if until > m.eventDue.UnixMicro() {
 		after := time.UnixMicro(min(m.began.UnixMicro(), until-1))
 		if err := m.turn.Questions.Held(after, m.recall); err != nil {
@@ -94,10 +98,11 @@ func (m *machine) recallDeferredQuestions() error {
 		}
 	}
 	m.header.HeldUntil = 0
-	m.deliveredUpTo = 0 // they are still to be delivered
+	m.deliveredUpTo = 0 // the recalled calls are not delivered yet
 	return nil
 }
 
+// recall moves deferred calls back to the times at which they were first due.
 func (m *machine) recall(calls []turn.Event) error {
 	for _, e := range calls {
 		m.turn.Inbox.Take(e)
@@ -113,15 +118,15 @@ func (m *machine) recall(calls []turn.Event) error {
 
 var errWasQuestion = errors.New("it is the call of a question")
 
-// recallMistaken puts the calls of an answer's question back into the inbox that code without the question has kept
-// as messages.
+// recallMistaken puts calls of the answer's question back into the inbox, if code that lacked the question has stored
+// them as messages.
 func (m *machine) recallMistaken(answer *operation) error {
 	mistaken := m.log.unread[answer.to.Kind]
 	if len(mistaken) == 0 {
 		return nil
 	}
 	delete(m.log.unread, answer.to.Kind)
-	m.deliveredUpTo = 0 // they are still to be delivered
+	m.deliveredUpTo = 0 // the recalled calls are not delivered yet
 	for _, message := range mistaken {
 		m.log.fail(message, runlog.NewError(errWasQuestion))
 		m.turn.Inbox.Return(message)
@@ -132,19 +137,20 @@ func (m *machine) recallMistaken(answer *operation) error {
 	return m.save()
 }
 
-// isOwnCallWaiting reports whether the turn's own event is a call that is not decided.
+// isOwnCallWaiting reports whether the turn's own event is an undecided call.
 func (m *machine) isOwnCallWaiting() bool {
 	return len(m.waiting) > 0 && m.waiting[0].Event.ID == m.eventID
 }
 
-// markOwnCallOvertaken is called before the run goes on without having decided its calls.
+// markOwnCallOvertaken is called before the run continues without having decided its calls.
 func (m *machine) markOwnCallOvertaken() {
 	if m.isOwnCallWaiting() {
 		m.ownCall = ownCallOvertaken
 	}
 }
 
-// deferOwnCall lets the commit that takes the turn's own call send it again, unless it has its reply. If until is 0, it keeps its place.
+// deferOwnCall makes the turn's last commit send the turn's own call again, unless the call has its reply. The call is
+// then due at until, or keeps its position in the inbox if until is 0.
 func (m *machine) deferOwnCall(until int64) {
 	switch {
 	case m.ownCall == ownCallToPark:
@@ -156,11 +162,12 @@ func (m *machine) deferOwnCall(until int64) {
 	}
 }
 
-// deferQuestionsUntil returns until when a run that stops now holds calls. It is 0 if a step is due, which any turn would execute.
+// deferQuestionsUntil returns the time to which calls are deferred if the turn ends now, with the timer set to wake. It
+// returns 0 if a step is due, because any turn would execute that step.
 func (m *machine) deferQuestionsUntil(wake int64) int64 {
 	if step := m.nextAttempt(); step != 0 && step <= time.Now().UnixMicro() {
 		return 0
 	}
-	const precision = 1000 // of the inbox, which rounds up as well
+	const precision = 1000 // the inbox's precision in microseconds; the inbox also rounds up
 	return (wake + precision - 1) / precision * precision
 }

@@ -10,21 +10,22 @@ import (
 	"github.com/quorate/quorate/internal/base/ids"
 )
 
-// A replay costs as much as the journal is long, so a loop that waits in each round would take quadratic
-// time. Therefore long runs keep their paused functions while there is room, and middling ones for a moment.
+// The cost of a replay grows with the journal, so a loop that waits in each iteration would take quadratic time. Long
+// runs therefore stay in memory ("warm") with their paused functions while there is room. Runs of medium length stay
+// for a short time.
 const (
-	warmFrom     = 16 // entries
+	warmFrom     = 16 // the number of entries from which a run stays for warmFor
 	warmFor      = 5 * time.Second
-	stayWarmFrom = 64 // entries
+	stayWarmFrom = 64 // the number of entries from which a run stays while there is room
 	maxWarmBytes = 64 << 20
 )
 
-// warmRuns holds a fleet's machines. A header has a stamp only if the commit that set it was stored and no
-// turn has followed, so a machine with that stamp is current.
+// warmRuns holds the machines of a fleet's warm runs. A stored header has a stamp only if no turn has followed the
+// commit that set it, so a machine with the same stamp is current.
 type warmRuns struct {
 	mu     sync.Mutex
 	runs   map[runKey]*list.Element
-	byWait list.List // of warmRun, the longest waiting first
+	byWait list.List // holds warmRun values, the longest waiting first
 	bytes  int
 }
 
@@ -36,11 +37,11 @@ type runKey struct {
 type warmRun struct {
 	m          *machine
 	bytes      int
-	stopUnwind func() bool // keeps it from being unwound, unless that has begun
-	end        func()      // unwinds it otherwise
+	stopUnwind func() bool // prevents the function from being unwound; false if unwinding has begun
+	end        func()      // unwinds the function, unless stopUnwind was called
 }
 
-var warmByLife sync.Map // the context of a running fleet to its *warmRuns
+var warmByLife sync.Map // maps the context of each running fleet to its *warmRuns
 
 func warmRunsOf(life context.Context) *warmRuns {
 	w, found := warmByLife.Load(life)
@@ -52,6 +53,7 @@ func warmRunsOf(life context.Context) *warmRuns {
 	return w.(*warmRuns)
 }
 
+// stampIfWorthKeeping returns a new stamp if the run should stay in memory after this turn, and otherwise "".
 func (m *machine) stampIfWorthKeeping() string {
 	o := m.run.awaited
 	awaitsTime := o != nil && (o.Kind == runlog.Sleep || o.Kind == runlog.Step)
@@ -67,7 +69,8 @@ func (m *machine) stampIfWorthKeeping() string {
 	return ids.Random()
 }
 
-// keep reports whether it has taken a machine over. It unwinds it when life ends, at the latest.
+// keep takes ownership of m if m has a stamp and is not too large, and reports whether it did. It evicts the longest
+// waiting runs to make room. The function of m is unwound when life ends, at the latest.
 func (w *warmRuns) keep(life context.Context, m *machine) bool {
 	key, bytes := runKey{m.workflow, m.id}, 16<<10+2*m.log.bytes+1024*len(m.log.entries)
 	if m.header.Stamp == "" || bytes > maxWarmBytes {

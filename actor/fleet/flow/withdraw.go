@@ -8,15 +8,15 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/format/runlog"
 )
 
-// A compensation has to come after the work that it undoes, and that work includes a call that still waits in another
-// execution's inbox. So a closing run, which is a run that is cancelled or has failed, withdraws its calls: it asks
-// each callee to drop the call. The run then waits for the replies, as it waits for its children. The entries of those
-// calls and children stay open meanwhile, so the function gets the result of any that succeeds all the same.
+// A compensation must come after the work that it undoes, and that work includes a call that is still waiting in
+// another execution's inbox. So a closing run, which is a run that is cancelled or has failed, withdraws its calls: it
+// asks each callee to drop the call. The run then waits for the replies, as it waits for its children. The entries of
+// those calls and children stay open meanwhile, so the function gets the result of any that succeeds anyway.
 
 // firstCheck is how long a closing run waits before it first checks why its children and calls have not ended.
 const firstCheck = 5 * time.Second
 
-// withdrawCalls withdraws the calls of a closing run, and notes when the run began to wait for its calls and
+// withdrawCalls withdraws the calls of a closing run, and records when the run began to wait for its calls and
 // children. The caller cancels the children. No step may be executing.
 func (m *machine) withdrawCalls() error {
 	if m.header.Closed != 0 {
@@ -34,7 +34,7 @@ func (m *machine) withdrawCalls() error {
 	if !m.header.AwaitsCalls {
 		return nil
 	}
-	for _, call := range left { // AwaitsCalls stands for all that stay unanswered
+	for _, call := range left { // AwaitsCalls covers every unanswered call, so end the ones that are not withdrawn
 		if call.Withdrawn {
 			m.log.markCallSettled(call)
 		} else {
@@ -63,7 +63,7 @@ func (m *machine) awaitedCalls() []*runlog.Entry {
 // only compensations have to wait for the reply.
 func (m *machine) awaitsReply(call *runlog.Entry) bool { return call.Open() || m.header.AwaitsCalls }
 
-// outlastsClosing reports whether an open entry ends only by an event, also in a run that is cancelled or has failed.
+// outlastsClosing reports whether e is a child or call that stays open until its result arrives, even in a closing run.
 func (m *machine) outlastsClosing(e *runlog.Entry) bool {
 	return m.log.children[e.Child] == e || m.header.AwaitsCalls && m.log.calls[e.Event] == e
 }

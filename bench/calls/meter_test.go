@@ -21,7 +21,7 @@ const (
 	roundTrip = 20 * time.Millisecond
 	callers   = 1000
 	// A single call is made several times, and the cheapest counts. The others may have met a cold cache or a poll.
-	singleCalls = 3
+	singleCalls = 8
 	// subjects is the number of ids that a row uses.
 	subjects = singleCalls + callers
 

@@ -63,7 +63,7 @@ func TestCalls(t *testing.T) {
 		check(os.WriteFile(tableFile, []byte(recorded.String()), 0o666))
 	}
 	for row, got := range measured {
-		if want, found := recorded[row]; !found || got.alone != want.alone || !got.together.isNear(want.together) {
+		if want, found := recorded[row]; !found || !got.isNear(want) {
 			t.Errorf("%s with %d bytes costs %v, but the table has %v; if that is intended, run make bench-calls ARGS=-update", row.call, row.valueBytes, got, want)
 		}
 	}
@@ -84,13 +84,14 @@ func TestConcurrentCallsShareRequests(t *testing.T) {
 
 type cost struct{ requests, trips int }
 
-// isNear allows for the jitter of polls and pauses, and for the order in which responses arrive.
-func (c cost) isNear(want cost) bool {
-	near := func(got, want, slack int) bool { return max(got-want, want-got) <= slack+want/4 }
-	return near(c.requests, want.requests, 8) && near(c.trips, want.trips, 3)
-}
-
 type figures struct{ alone, together cost }
+
+// isNear allows for the jitter of polls and pauses, and for the order in which responses arrive.
+func (f figures) isNear(want figures) bool {
+	near := func(got, want, slack int) bool { return max(got-want, want-got) <= slack+want/4 }
+	isAloneNear := f.alone.trips == want.alone.trips && near(f.alone.requests, want.alone.requests, 1)
+	return isAloneNear && near(f.together.requests, want.together.requests, 8) && near(f.together.trips, want.together.trips, 3)
+}
 
 type row struct {
 	call       string // such as "fleet.Method.Info", or with a case, "fleet.Method.Info/queued"

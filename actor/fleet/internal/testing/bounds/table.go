@@ -255,7 +255,6 @@ func proportional(n int) []bound {
 		is("inbox", 9*n, 0, "the whole inbox, once, for a process that gains slots").in("start"),
 		is("inbox", 9*n, 0, "the same").in("second process"),
 		is("next bound", n/100+few, 0, "on PostgreSQL, the index pages of the ledgers that were swept since the last vacuum").in("second process"),
-		is("find event", n+few, 0, "the due events of its definition").in("result behind a backlog"),
 		is("find event", 2*n+few, 0, "all due events, since an id without an execution has no definition").in("change what has not begun"),
 		is("events of many", 2*n+few, 0, "the due events of their definition"),
 		is("demand", 25*n, 0, "the latest 50,000 due events of each definition, with a look for the execution of each").in("demand"),

@@ -124,7 +124,7 @@ func (o Operator) refuseRunningSteps(ctx context.Context, waiting []store.InboxE
 		case errors.Is(err, store.ErrNotFound), errors.Is(err, store.ErrInvalidData):
 		case err != nil:
 			return err
-		case x.DefinitionID == e.DefinitionID && isLiveRun(x):
+		case x.DefinitionID == e.DefinitionID && isLiveRun(x) && record.PositionIn(x).State != record.StepHung:
 			refused[e.Seq] = refusal(fmt.Sprintf("event %d cannot be discarded: the run %q is executing a step for it; cancel the run instead", e.Seq, x.ID))
 		}
 	}

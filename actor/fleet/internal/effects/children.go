@@ -10,7 +10,7 @@ import (
 )
 
 // A child is an execution whose first event names its parent, and its end is an event for the parent. A few children
-// are kept in their parent's JSON, where they cost no read. More move to rows of their own: see fleet.Child.
+// are stored in their parent's JSON, where they cost no read. More move to rows of their own: see fleet.Child.
 
 // Spawn starts a child.
 func (s *Step) Spawn(definition string, data any) (id string) {
@@ -52,7 +52,7 @@ func (s *Step) addChild(start store.Send, p record.Parent) {
 	s.Commit.Sends = append(s.Commit.Sends, start)
 }
 
-// Keyed lets the ids of events follow from key, and not from the event that is handled, until restore is called.
+// Keyed derives the ids of new events from key instead of from the handled event, until restore is called.
 func (s *Step) Keyed(key string) (restore func()) {
 	id, events := s.Event.ID, s.events
 	s.Event.ID, s.events = key, 0
@@ -62,7 +62,7 @@ func (s *Step) Keyed(key string) (restore func()) {
 // Running returns how many children have not ended.
 func (s *Step) Running() (n int) { return int(record.RunningChildren.Of(s.Commit.Execution)) }
 
-// AllRunning returns them.
+// AllRunning returns the children that have not ended.
 func (s *Step) AllRunning() []store.ChildRow {
 	if s.Running() == 0 {
 		return nil
@@ -72,7 +72,7 @@ func (s *Step) AllRunning() []store.ChildRow {
 	return running
 }
 
-// Spawned returns how many children the execution has had, with those of this step.
+// Spawned returns how many children the execution has had, including the ones that this step has started.
 func (s *Step) Spawned() int64 {
 	n := s.Family.size()
 	if len(s.Changed) > 0 {
@@ -81,8 +81,8 @@ func (s *Step) Spawned() int64 {
 	return n
 }
 
-// ChildEnded notes the end of a child, before the handler for it runs. It reports false for one
-// that is not running, such as a child of an earlier execution with the same id.
+// ChildEnded records the end of a child, before the handler for that end runs. It returns false if the child is not
+// running, such as a child of an earlier execution with the same id.
 func (s *Step) ChildEnded(e *store.Event) (bool, error) {
 	var c record.Child
 	if err := e.Data.Decode(&c); err != nil {
@@ -106,7 +106,8 @@ func (s *Step) TellParent() {
 	}
 }
 
-// tell sends the end of a child. It carries the values of the spawn too, since the event that ends a child may have none.
+// tell sends the end of a child to the parent p. The end also carries the values of the spawn, since the event that
+// ends a child may have none.
 func (s *Step) tell(p record.Parent, end record.Child, spawnValues store.Object) {
 	s.send(time.Time{}, "", p.Definition, p.ID, record.ChildPrefix+end.Definition, end)
 	if s.Err != nil {
@@ -131,7 +132,8 @@ func (s *Step) CancelChild(row store.ChildRow) {
 // maxCancels is how many children one commit cancels, so that it stays within the store's limits.
 const maxCancels = 20_000
 
-// CancelChildren asks the next running children to end. A wake event brings on the rest.
+// CancelChildren asks the next running children to end. If more remain, it sends a wake event, which continues with
+// them.
 func (s *Step) CancelChildren() {
 	x, upTo := s.Commit.Execution, s.Spawned()
 	limit := maxCancels
@@ -150,8 +152,8 @@ func (s *Step) CancelChildren() {
 	record.CancelledUpTo.Set(x, upTo)
 }
 
-// HasChildrenToCancel reports whether an execution was cancelled, and not all children in rows were
-// asked to end: there are too many for a commit, or an earlier release has terminated it.
+// HasChildrenToCancel reports whether x was cancelled, and some of its children in rows have not been asked to end.
+// Either they are too many for one commit, or an earlier release has terminated x.
 func HasChildrenToCancel(x *store.Execution) bool {
 	return x.Status == store.StatusCancelled && record.RunningChildren.Of(x) > 0 && record.CancelledUpTo.Of(x) < record.ChildRows.Of(x)
 }

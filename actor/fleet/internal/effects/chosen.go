@@ -13,12 +13,12 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// This file has what reaches an id of the application's choice: children, and the calls of runs.
+// This file sends to ids that the application chooses: it starts children there, and sends the calls of runs.
 
 // Address is where a method sends to.
 type Address struct{ Definition, ID, Kind string }
 
-// CheckID returns why an id cannot be that of a child or of what a run calls.
+// CheckID returns an error if id cannot be used for a child or for a run's call.
 func (s *Step) CheckID(id string) error {
 	if id == s.ID {
 		return &store.InvalidError{Field: "id", Reason: "is the execution's own"}
@@ -27,8 +27,8 @@ func (s *Step) CheckID(id string) error {
 	return cmp.Or(process.ErrIfOwn(id), hidden.Of(s.Family.store).Check(nil, []store.Send{probe}))
 }
 
-// SpawnAs starts a child at an id that [Step.CheckID] accepts. It does nothing if it returns an error: [record.ErrTaken] if a child
-// with that id runs, or one that lets the event wait.
+// SpawnAs starts a child at an id that [Step.CheckID] accepts. It does nothing if it returns an error. The error is
+// [record.ErrTaken] if a child with that id is running, or else comes from reading the children.
 func (s *Step) SpawnAs(definition, id string, data any) error {
 	s.CatchUp()
 	if _, found := s.twin(definition, id, data); found {
@@ -76,7 +76,8 @@ func (s *Step) RunningChild(id string) (row store.ChildRow, found bool, err erro
 	return s.Family.FindRunning(id)
 }
 
-// Decline tells the parent that a start names that its child has not started. The outcome is [record.Taken], or why it was cancelled.
+// Decline notifies the parent that is named in start that its child has not started. outcome is [record.Taken], or the
+// reason why the child was cancelled.
 func (s *Step) Decline(start *store.InboxEntry, outcome string) {
 	end := record.Child{ID: s.ID, Definition: start.DefinitionID, Finished: true, Outcome: outcome, Status: store.StatusCancelled}
 	if outcome == record.Taken {
@@ -98,7 +99,7 @@ func (s *Step) Call(definition, id, kind string, data any) (callID string) {
 	return record.CallID(&e)
 }
 
-// ForgetEndedChildren keeps only the children that run.
+// ForgetEndedChildren drops the children that have ended, and renumbers the running ones.
 func (s *Step) ForgetEndedChildren() {
 	x := s.Commit.Execution
 	if s.Spawned() == 0 {

@@ -15,21 +15,20 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// maxInline is how many bytes of children stay in their parent's JSON, where they cost no read.
-// Beyond that they move to rows of their own, for good.
+// maxInline is how many bytes of children stay in their parent's JSON, where they cost no read. Beyond that they move
+// permanently to rows of their own.
 const maxInline = 16 << 10
 
-// Family is the children of an execution during one commit, wherever they are stored. It reads
-// nothing until it is asked.
+// Family is the children of an execution during one commit, wherever they are stored. It reads them only on demand.
 type Family struct {
 	ctx    context.Context
 	store  *store.Store
-	parent *store.Execution // before the commit
+	parent *store.Execution // the execution before the commit
 
-	stored  int64                     // rows in the table; any beyond are left from an earlier parent with this id
-	count   int64                     // of all children
-	inline  map[string]store.ChildRow // those of the JSON, and those that have changed; nil before open
-	earlier []store.ChildRow          // were among those, until a later child got their id
+	stored  int64                     // the number of rows in the table; any beyond it are left from an earlier parent with this id
+	count   int64                     // the number of all children
+	inline  map[string]store.ChildRow // the children in the JSON, and the changed ones; nil before open
+	earlier []store.ChildRow          // children that left inline because a later child got their id
 	other   store.Object              // entries of the JSON that are no children
 	running map[string]store.ChildRow // rows that were looked up; zero if there is no such running child
 	rows    []store.ChildRow          // all rows, if they were read
@@ -41,6 +40,7 @@ func NewFamily(ctx context.Context, s *store.Store, parent *store.Execution) Fam
 	return Family{ctx: ctx, store: s, parent: parent}
 }
 
+// open decodes the children in the parent's JSON, once.
 func (f *Family) open() {
 	if f.inline != nil {
 		return
@@ -67,7 +67,7 @@ func (f *Family) size() int64 {
 	return f.count
 }
 
-// Apply takes over the changes of a step that has succeeded.
+// Apply merges the changes of a successful step into f.
 func (f *Family) Apply(changes []store.ChildRow) {
 	for _, row := range changes {
 		f.count = max(f.size(), row.Position)
@@ -78,7 +78,7 @@ func (f *Family) Apply(changes []store.ChildRow) {
 	}
 }
 
-// read returns the rows of the table that q selects, a page at a time until it has enough.
+// read returns the rows of the table that q selects. It reads a page at a time, until it has at least enough rows.
 func (f *Family) read(q store.ChildQuery, enough int) (all []store.ChildRow, _ error) {
 	for q.ParentID = f.parent.ID; q.After < f.stored && len(all) < enough; {
 		rows, err := f.store.Children(f.ctx, q)
@@ -139,7 +139,7 @@ func (f *Family) All(changes []store.ChildRow) (_ []store.ChildRow, err error) {
 // of a step.
 func (f *Family) FirstRunning(after int64, limit int, changes []store.ChildRow) ([]store.ChildRow, error) {
 	f.open()
-	rows, err := f.read(store.ChildQuery{Running: true, After: after}, limit+len(f.inline)+len(f.earlier)+len(changes)) // so many may have ended since
+	rows, err := f.read(store.ChildQuery{Running: true, After: after}, limit+len(f.inline)+len(f.earlier)+len(changes)) // that many rows may have ended since
 	if err != nil {
 		return nil, err
 	}
@@ -147,7 +147,8 @@ func (f *Family) FirstRunning(after int64, limit int, changes []store.ChildRow) 
 	return rows[:min(len(rows), limit)], nil
 }
 
-// overlay returns rows of the table together with what is newer, by position.
+// overlay returns rows of the table, overridden and extended by the children in memory and by changes, sorted by
+// position.
 func (f *Family) overlay(rows, changes []store.ChildRow) []store.ChildRow {
 	byPosition := func(a, b store.ChildRow) int { return cmp.Compare(a.Position, b.Position) }
 	rows = slices.Clone(rows)
@@ -177,7 +178,7 @@ func (f *Family) Save(c *store.Commit, mayMove bool) {
 	record.ChildRows.Set(x, f.count)
 }
 
-// object returns children as their parent's JSON holds them. SetChild would take quadratic time.
+// object returns the children as the JSON object that their parent stores. SetChild would take quadratic time.
 func (f *Family) object(rows []store.ChildRow) (store.Object, error) {
 	b := []byte(f.other.Raw())
 	b = b[:len(b)-1]

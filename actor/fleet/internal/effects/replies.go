@@ -49,7 +49,7 @@ func (s *Step) AnswerCallers() {
 	if record.HasOutlastedKeys(x.CreatedAt) { // The run does not know which of its calls have a key.
 		earliestExpiry = record.KeyedReplyExpiry(x.CreatedAt)
 	}
-	// A large result for many calls would be too much for the commit. A wake event brings on the rest.
+	// A large result for many calls would be too much for one commit. A wake event continues with the remaining calls.
 	const maxBytes = 8 << 20
 	runs, bytes, before := record.CallingRuns(x), 0, len(s.Commit.Replies)
 	for key, expires := range all {
@@ -73,7 +73,7 @@ func (s *Step) AnswerCallers() {
 	record.RememberFailureReplies(x, s.Commit.Replies[before:])
 }
 
-// OutcomeOfRun returns the reply that stands for a finished run.
+// OutcomeOfRun returns the reply that reports the outcome of a finished run.
 func OutcomeOfRun(x *store.Execution) (store.Object, error) {
 	switch x.Status {
 	case store.StatusDone:

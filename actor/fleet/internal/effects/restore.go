@@ -11,16 +11,17 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// This file connects a step with the ledger of the code that uses it: see package asked.
+// This file connects a step with the log of its code's requests: see package asked.
 
-// note tells the ledger of a request.
+// note adds a request to the log, if the step has one.
 func (s *Step) note(r asked.Request) {
 	if s.Ledger != nil {
 		s.Ledger.Add(r, s.Within)
 	}
 }
 
-// CatchUp makes the requests that checkpoints have given back. It comes before each use of the step by the application.
+// CatchUp makes the requests that were restored from checkpoints. Call it before each use of the step by the
+// application.
 func (s *Step) CatchUp() {
 	ledger := s.Ledger
 	if ledger == nil {
@@ -31,7 +32,7 @@ func (s *Step) CatchUp() {
 	}
 }
 
-// redo makes a request that the ledger knows already. Statements wait for [Step.Settle].
+// redo applies a request that is already in the log. Statements are added later, by [Step.Settle].
 func (s *Step) redo(r *asked.Request) {
 	switch r.Kind {
 	case asked.Send, asked.Timer, asked.Child:
@@ -73,7 +74,7 @@ func (s *Step) resend(r *asked.Request) {
 	}
 }
 
-// Settle completes the commit when the code has succeeded, and parts the step from its ledger.
+// Settle completes the commit after the code has succeeded, and detaches the step from its log.
 func (s *Step) Settle() asked.Account {
 	s.CatchUp()
 	account := s.Ledger.Close()
@@ -94,7 +95,7 @@ func (s *Step) Settle() asked.Account {
 	return account
 }
 
-// withdraw takes the repeated requests out of the commit. A repeated child was never put in.
+// withdraw removes the repeated requests from the commit. A repeated child was never added.
 func (s *Step) withdraw(account asked.Account) {
 	events := make(map[string]bool)
 	hasReplaced := false
@@ -121,7 +122,7 @@ func (s *Step) withdraw(account asked.Account) {
 
 var errTwoChildren = errors.New("it is started twice, once by work that a checkpoint has skipped")
 
-// startAnother starts a child that was taken for the first of its id, and has turned out to be a second one.
+// startAnother starts a child that was treated as a duplicate of first, and has turned out to be a separate child.
 func (s *Step) startAnother(first, second *asked.Request) {
 	send, err := second.Send()
 	isAlike := first.Event.Definition == second.Event.Definition && first.Event.Data == second.Event.Data
@@ -138,8 +139,8 @@ func (s *Step) startAnother(first, second *asked.Request) {
 	s.addChild(send, parent)
 }
 
-// twin returns the id of a child that a checkpoint has given back, if the code may be asking for that one again.
-// The id is empty unless the code has chosen it.
+// twin returns the id of a child that was restored from a checkpoint, if the code may be requesting that child again.
+// id is empty unless the code has chosen it.
 func (s *Step) twin(definition, id string, data any) (twinID string, found bool) {
 	if s.Ledger == nil || !s.Ledger.MayHaveTwins() {
 		return "", false

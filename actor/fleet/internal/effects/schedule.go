@@ -72,7 +72,8 @@ func (s *Step) cron(name, expr, zone string) {
 	s.setTick(name, record.Schedule{Expr: expr, Zone: zone, Tick: next})
 }
 
-// notBeforeNow keeps a clock that is behind from repeating a tick.
+// notBeforeNow returns t or the current time, whichever is later. That prevents a clock that is behind from repeating a
+// tick.
 func notBeforeNow(t time.Time) time.Time {
 	if now := time.Now(); now.After(t) {
 		return now
@@ -80,7 +81,7 @@ func notBeforeNow(t time.Time) time.Time {
 	return t
 }
 
-// hasLostTick reports whether an overdue tick was removed by something that knows no schedules.
+// hasLostTick reports whether an overdue tick was removed by code that ignores schedules.
 func (s *Step) hasLostTick(c record.Schedule) bool {
 	if c.Key == s.Event.ID || c.Tick.After(time.Now()) {
 		return false
@@ -103,13 +104,14 @@ func (s *Step) setTick(name string, c record.Schedule) {
 	s.Commit.Sends = append(s.Commit.Sends, store.Send{DefinitionID: x.DefinitionID, ExecutionID: s.ID, Event: e, At: notBeforeNow(c.Tick.UTC()), Name: name})
 }
 
-// Successor is the tick that follows a pending one. Its Key is still that one's.
+// Successor is the tick that follows a pending one. Its Key is still the pending tick's key.
 type Successor struct {
 	name string
 	record.Schedule
 }
 
-// SuccessorOf returns nil unless e is the pending tick of a schedule. e stands for all ticks until a time.
+// SuccessorOf returns the tick that follows e. That is the schedule's first tick after until, so any ticks between e
+// and until are skipped. It returns nil if x has finished, or if e is not the pending tick of one of its schedules.
 func SuccessorOf(x *store.Execution, e *store.InboxEntry, until time.Time) (*Successor, error) {
 	if !record.IsTick(&e.Event) || x.Status.Finished() {
 		return nil, nil
@@ -119,7 +121,7 @@ func SuccessorOf(x *store.Execution, e *store.InboxEntry, until time.Time) (*Suc
 	if !ok || c.Key != e.Event.ID {
 		return nil, nil
 	}
-	if c.Tick.After(until) { // as by a clock that is behind
+	if c.Tick.After(until) { // this clock may be behind
 		until = c.Tick
 	}
 	c.Last = c.Tick

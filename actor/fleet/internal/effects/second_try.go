@@ -10,8 +10,8 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// TakeBackFailure removes the replies that have told calls with a key of a run's failure. A repetition of such a
-// call then waits for the end of the second try.
+// TakeBackFailure removes the replies that have reported a run's failure to calls with a key. A repetition of such a
+// call then waits for the end of the retry or restart.
 func (s *Step) TakeBackFailure(failed *store.Execution) {
 	told := record.Told(failed)
 	for _, callID := range slices.Sorted(maps.Keys(told)) {
@@ -20,12 +20,12 @@ func (s *Step) TakeBackFailure(failed *store.Execution) {
 	s.Check(record.AwaitAgain(s.Commit.Execution, told))
 }
 
-// Wake tells the owner of an execution what an operator has changed.
+// Wake notifies the owner of an execution of what an operator has changed.
 func (s *Step) Wake(definition, id string, news record.Wake) {
 	s.send(inboxrow.UrgentAt, "", definition, id, record.WakeKind, news)
 }
 
-// HearAgainOf sends a parent the end of a child for which it waits once more.
+// HearAgainOf sends the end of a child to a parent that waits for it again.
 func (s *Step) HearAgainOf(child *store.Execution) {
 	parent, _ := record.ParentOf(child)
 	s.tell(parent, record.EndOf(child), record.SpawnValues(child))

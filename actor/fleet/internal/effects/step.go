@@ -25,30 +25,30 @@ import (
 
 // Step is a change of one execution.
 type Step struct {
-	ID     string // of the execution
+	ID     string // the id of the execution
 	Event  store.Event
-	Commit store.Commit // the new state, and what shall happen beside it
+	Commit store.Commit // the new state and its side effects
 	HasSQL bool         // Exec was called
-	Err    error        // of a method that cannot return one
-	events int          // that were sent or published
+	Err    error        // the first error of a method that cannot return one
+	events int          // the number of events that were sent or published
 	// chooser is [record.ChosenBy] for a step from [Step.Aside], which has no execution.
 	chooser string
 
-	// Priority is that of a workflow's run, which the events of its turn get.
+	// Priority is the priority of a workflow's run, which the events of its turn inherit.
 	Priority record.Priority
 
-	// Ledger notes what the application's code asks for while that runs, and is otherwise nil.
+	// Ledger records the requests of the application's code while that code runs, and is otherwise nil.
 	Ledger *asked.Ledger
-	Within *asked.Memo // of the context through which the code is asking, or nil
+	Within *asked.Memo // the Memo of the context through which the code makes its request, or nil
 
-	Family  *Family          // before this step
-	Changed []store.ChildRow // the children that have changed in it
+	Family  *Family          // the children before this step
+	Changed []store.ChildRow // the children that this step has changed
 
 	// The rest is zero outside of a definition's executor.
 	Rules   *lifecycle.Rules
 	Attempt int
 	First   bool    // the execution has handled no event yet
-	Memo    *string // the last state that held nothing but what its type knows, as text
+	Memo    *string // the last state that had only fields that its type knows, as text
 }
 
 // New returns a step that changes x outside of any handler.
@@ -56,7 +56,7 @@ func New(ctx context.Context, s *store.Store, x *store.Execution) *Step {
 	return &Step{ID: x.ID, Event: store.Event{ID: store.NewID()}, Commit: store.Commit{Execution: x}, Family: new(NewFamily(ctx, s, x))}
 }
 
-// Check keeps the first error of a method that cannot return it, which fails the step.
+// Check records an error of a method that cannot return it. The first such error fails the step.
 func (s *Step) Check(err error) {
 	if err != nil {
 		s.note(asked.Request{Kind: asked.Failed, Err: err})
@@ -72,7 +72,7 @@ func (s *Step) SendAt(at time.Time, definition, id, kind string, data any) {
 	s.send(record.DueAt(at), "", definition, id, kind, data)
 }
 
-// SendUrgent sends an event of the fleet's own, which goes before all others.
+// SendUrgent sends one of the fleet's own events, which precedes all others.
 func (s *Step) SendUrgent(definition, id, kind string) {
 	s.send(inboxrow.UrgentAt, "", definition, id, kind, nil)
 }
@@ -97,7 +97,7 @@ func (s *Step) send(at time.Time, name, definition, id, kind string, data any) {
 	s.addSend(store.Send{DefinitionID: definition, ExecutionID: id, Event: e, At: at, Name: name})
 }
 
-// addSend sends an event. One with a name is a timer, and replaces the last of that name.
+// addSend adds a send to the commit. A send with a name is a timer, and replaces the previous timer of that name.
 func (s *Step) addSend(send store.Send) {
 	kind := asked.Send
 	if send.Name != "" {
@@ -116,8 +116,8 @@ func (s *Step) chosenBy() string {
 	return record.ChosenBy(s.Commit.Execution)
 }
 
-// newEvent returns an event whose id follows from the one that is handled, so that a handler
-// that runs again sends the same ones.
+// newEvent returns an event whose id is derived from the handled event, so that a handler that runs again sends the
+// same ids.
 func (s *Step) newEvent(kind string, data any) (store.Event, error) {
 	e := store.Event{Kind: kind, CreatedTime: time.Now().UTC()}
 	payload, err := record.NewPayload(data)
@@ -132,13 +132,14 @@ func (s *Step) newEvent(kind string, data any) (store.Event, error) {
 	record.SetValues(&e, record.ValuesOf(&s.Event))
 	record.SetPriority(&e, s.Priority)
 	e.ID = s.nextID()
-	s.Check(s.Err) // the event is not sent after an earlier error, which the ledger has to know
+	s.Check(s.Err) // the event is not sent after an earlier error, which the log has to record
 	return e, s.Err
 }
 
+// nextID returns the id for the step's next event. It skips the ids of events that are saved in checkpoints.
 func (s *Step) nextID() string {
-	// A mended job has the key of its first try. Its events need ids of their own, or their receivers would take them
-	// for repetitions of those that were sent with the failure.
+	// A mended job has its original key. Its events need new ids, or their receivers would treat them as repetitions of
+	// the events that were sent with the failure.
 	key := s.Event.ID
 	if mends := record.MendsOf(&s.Event); mends > 0 {
 		key = fmt.Sprintf("%s/mend %d", key, mends)
@@ -160,7 +161,8 @@ func (s *Step) At(name string, t time.Time) {
 	s.send(cmp.Or(record.DueAt(t), time.Now()), name, s.Commit.Execution.DefinitionID, s.ID, record.TimerPrefix+name, nil)
 }
 
-// Postpone sets a timer that each further event sets again. Those do not wait for it if it fails.
+// Postpone sets a timer that each further event sets again. If the timer's handler fails, those events do not wait for
+// it.
 func (s *Step) Postpone(name string, d time.Duration) {
 	s.At(name, time.Now().Add(d))
 	if s.Err == nil {
@@ -202,7 +204,7 @@ func (s *Step) Exec(sql string, args ...any) {
 	s.note(asked.Request{Kind: asked.Exec, SQL: sql, Args: st.Args}) // Settle adds it to the commit
 }
 
-// Result sets what the parent gets.
+// Result sets the result that the parent receives.
 func (s *Step) Result(v any) {
 	s.CatchUp()
 	result, err := record.NewPayload(v)
@@ -223,13 +225,14 @@ func (s *Step) End(status store.Status, outcome, reason string) {
 	s.note(asked.Request{Kind: asked.End, Status: status, Value: outcome, Reason: reason})
 }
 
-// EndJob is End for a job whose function has succeeded. No checkpoint lets an attempt skip that, so the ledger need not know.
+// EndJob is End for a job whose function has succeeded. No checkpoint lets an attempt skip that, so it is not added to
+// the log.
 func (s *Step) EndJob() {
 	s.CatchUp()
 	record.End(s.Commit.Execution, store.StatusDone, record.Done, "")
 }
 
-// Abort cancels the execution without a handler. first tells that it has had none.
+// Abort cancels the execution without calling a handler. first is true if it has handled no event.
 func (s *Step) Abort(outcome string, first bool) {
 	if first {
 		record.MarkNoState(s.Commit.Execution)
@@ -237,8 +240,8 @@ func (s *Step) Abort(outcome string, first bool) {
 	s.End(store.StatusCancelled, outcome, "")
 }
 
-// Ended adds what follows from the end of an execution: its parent hears of it, and if it was
-// cancelled its children are too.
+// Ended adds the consequences of the execution's end: its parent and callers are notified, and if it was cancelled, its
+// children are cancelled too.
 func (s *Step) Ended() {
 	if s.Commit.Execution.Status == store.StatusCancelled && s.Running() > 0 {
 		s.CancelChildren()
@@ -261,8 +264,8 @@ func (s *Step) Aside(key string) *Step {
 	return &both.step
 }
 
-// Checked calls add, and returns the step's error. It finds the labels and events that the store would
-// refuse, so that the code hears of them before it goes on.
+// Checked calls add, and returns the step's error. It checks for labels and events that the store would refuse, so that
+// the code gets the error before it continues.
 func (s *Step) Checked(add func(*Step)) error {
 	s.CatchUp()
 	c := &s.Commit
@@ -280,7 +283,8 @@ func (s *Step) Label(name, value string) {
 	s.note(asked.Request{Kind: asked.Label, Name: name, Value: value})
 }
 
-// Adopt sends an event that was made as for a send without a commit.
+// Adopt adds to the commit a send that was prepared for sending outside of a commit, and gives its event an id from the
+// step.
 func (s *Step) Adopt(e store.Send) {
 	e.Event.ID = s.nextID()
 	if span := record.SpanOf(&s.Event); span.Parent != "" && record.TraceOf(&e.Event) == "" {

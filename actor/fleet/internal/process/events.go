@@ -42,7 +42,7 @@ func NewSend(definition, id, kind string, data any) (store.Send, error) {
 	return store.Send{DefinitionID: definition, ExecutionID: id, Event: e}, cmp.Or(ErrIfOwn(id), err)
 }
 
-// NewWake returns the event that tells the owner of an execution some news.
+// NewWake returns an urgent wake event that delivers news to the owner of an execution.
 func NewWake(definition, id string, news record.Wake) store.Send {
 	e, _ := store.NewEvent(record.WakeKind, news) // numbers and flags can always be encoded
 	return store.Send{DefinitionID: definition, ExecutionID: id, Event: e, At: inboxrow.UrgentAt}
@@ -55,7 +55,7 @@ func (p *Process) Trace(ctx context.Context, e *store.Event) {
 	}
 }
 
-// Send sends an event of the fleet's own, which is due at a time and has a key, unless those are zero.
+// Send sends one of the fleet's own events. at is its due time and once its key. Both may be zero.
 func (p *Process) Send(ctx context.Context, at time.Time, once, definition, id, kind string, data any) *actor.DoneFuture {
 	s, err := NewSend(definition, id, kind, data)
 	if err != nil {
@@ -63,7 +63,7 @@ func (p *Process) Send(ctx context.Context, at time.Time, once, definition, id, 
 	}
 	s.At = at
 	if kind == record.CancelKind { // Of the kinds sent here, only a request to cancel reaches the application's code.
-		_ = p.Complete(ctx, &s) // a value that was refused must not keep anybody from cancelling
+		_ = p.Complete(ctx, &s) // a refused value must not prevent the cancellation
 		p.AskForSnapshot(&s)
 	}
 	p.Trace(ctx, &s.Event)
@@ -73,22 +73,24 @@ func (p *Process) Send(ctx context.Context, at time.Time, once, definition, id, 
 	return p.Store.Send(ctx, s)
 }
 
-// AskForTransaction prepares an event for the application's transaction, as the last change to it: see [record.Snapshot].
+// AskForTransaction prepares an event for the application's transaction. It must be the last change to the event: see
+// [record.Snapshot].
 func (p *Process) AskForTransaction(e *store.Event) {
 	if nature.Interleaves(p.Store.Sync().Traits()) {
 		record.AskForTransaction(e)
 	}
 }
 
-// AskForSnapshot lets a request to cancel spare the events whose transactions are open when it is stored.
+// AskForSnapshot prepares a request to cancel so that it does not cover events whose transactions are open when it is
+// stored.
 func (p *Process) AskForSnapshot(cancel *store.Send) {
 	if nature.Interleaves(p.Store.Sync().Traits()) && cancel.At.Equal(inboxrow.UrgentAt) {
 		record.AskForSnapshot(&cancel.Event)
 	}
 }
 
-// SnapshotOf returns the snapshot of a request to cancel. A process hands itself its own sends as it made them, so the
-// row may have to be read.
+// SnapshotOf returns the snapshot of a request to cancel. A process delivers its own sends to itself without the
+// database's stamp, so the row may have to be read.
 func (p *Process) SnapshotOf(ctx context.Context, cancel *store.InboxEntry) (record.Snapshot, error) {
 	if !record.LacksSnapshot(&cancel.Event) {
 		return record.SnapshotOf(&cancel.Event), nil
@@ -100,12 +102,12 @@ func (p *Process) SnapshotOf(ctx context.Context, cancel *store.InboxEntry) (rec
 	return record.SnapshotOf(&stored[0].Event), err
 }
 
-// SendUrgent sends one that goes before all others.
+// SendUrgent sends one of the fleet's own events, which precedes all others.
 func (p *Process) SendUrgent(ctx context.Context, definition, id, kind string, data any) *actor.DoneFuture {
 	return p.Send(ctx, inboxrow.UrgentAt, "", definition, id, kind, data)
 }
 
-// Wake lets the owner of an execution look at it again, and try now what waits for another attempt.
+// Wake makes the owner of an execution read it again, and retry at once the events that are in backoff.
 func (p *Process) Wake(ctx context.Context, definition, id string) error {
 	return overtime.Submit(ctx, func() *actor.DoneFuture { return p.SendUrgent(ctx, definition, id, record.WakeKind, nil) })
 }
@@ -129,10 +131,11 @@ func (p *Process) Entries(ctx context.Context, seqs []int64, parked bool) ([]sto
 	return source.New(ctx, p.Store).Inbox(store.InboxQuery{Seqs: seqs, Parked: parked, Limit: len(seqs)})
 }
 
-// VisitEntries reads those of some events that are still as they were found. A failover may have given a number to another.
+// VisitEntries calls visit for each referenced event that still exists and is still parked, or still not parked. It
+// checks the execution's id, because a failover may have given the number to another event.
 func (p *Process) VisitEntries(ctx context.Context, refs []lookup.Ref, visit func(*store.InboxEntry)) error {
 	const batch = 250
-	seqs, ids := make(map[bool][]int64), make(map[int64]string, len(refs)) // the first by whether they are parked
+	seqs, ids := make(map[bool][]int64), make(map[int64]string, len(refs)) // seqs is keyed by whether the events are parked
 	for _, ref := range refs {
 		seqs[ref.Parked], ids[ref.Seq] = append(seqs[ref.Parked], ref.Seq), ref.ID
 	}
@@ -165,8 +168,9 @@ func (p *Process) Drop(ctx context.Context, events []*store.InboxEntry, answers 
 	return p.DropAndTell(ctx, events, answers, nil)
 }
 
-// DropAndTell is Drop for events that an owner may hold in memory. hasOwner has the numbers of those. The transaction that
-// removes one also wakes its owner, which would otherwise handle it if a second write failed or was never made.
+// DropAndTell is [Process.Drop] for events that an owner may hold in memory. hasOwner has the numbers of those events.
+// The transaction that removes one also wakes its owner, which would otherwise handle it if a second write failed or
+// was never made.
 func (p *Process) DropAndTell(ctx context.Context, events []*store.InboxEntry, answers []store.Reply, hasOwner map[int64]bool) error {
 	if len(answers) > 0 {
 		defer p.forwardReplies(ctx, events)
@@ -207,7 +211,7 @@ func (p *Process) drop(ctx context.Context, events []*store.InboxEntry, answers 
 	return failure
 }
 
-// addWakes lets the write that drops some events tell their owners.
+// addWakes adds wake events for the owners of the dropped events to the write that drops them.
 func (p *Process) addWakes(w *store.Write, dropped []*store.InboxEntry, hasOwner map[int64]bool) error {
 	type mailbox struct{ definition, id string }
 	var mailboxes []mailbox
@@ -229,8 +233,9 @@ func (p *Process) addWakes(w *store.Write, dropped []*store.InboxEntry, hasOwner
 	return hidden.Of(p.Store.Sync()).AddWakes(w, wakes)
 }
 
-// DropFor is Drop for events that take no effect because their execution is x. A read may be old, or come from a server
-// that is no longer the primary. So if x is not what is stored, they stay without a reply, and the error is a conflict.
+// DropFor is [Process.Drop] for events that have no effect because of the state of their execution x. x may have been
+// read long ago, or from a server that is no longer the primary. If it differs from the stored execution, the events
+// stay without a reply, and the error is a conflict.
 func (p *Process) DropFor(ctx context.Context, x *store.Execution, events []*store.InboxEntry, answers []store.Reply) error {
 	decided := slices.Clone(events)
 	for i, e := range events {
@@ -239,13 +244,13 @@ func (p *Process) DropFor(ctx context.Context, x *store.Execution, events []*sto
 	return p.DropDecided(ctx, decided, answers)
 }
 
-// DropDecided is DropFor for events from the store's DecidedOn. Either all of them are parked, or none.
+// DropDecided is [Process.DropFor] for events from the store's DecidedOn. Either all of them are parked, or none is.
 func (p *Process) DropDecided(ctx context.Context, events []*store.InboxEntry, answers []store.Reply) error {
 	err := p.Drop(ctx, events, answers)
 	if !errors.Is(err, store.ErrConflict) {
 		return err
 	}
-	// The store cannot tell that from an event that was gone already, as after a request that was sent twice.
+	// The store cannot distinguish that from an event that was already gone, as after a request that was sent twice.
 	left, unread := p.Entries(ctx, Seqs(events), events[0].Parked)
 	if len(left) == 0 {
 		return unread

@@ -1,11 +1,11 @@
 package process
 
-// A mistake of the program comes again with each job, so the log names it once for each definition. Work that is
-// lost has to be found again, so the log names its ids.
+// A mistake of the program recurs with each job, so it is logged once for each definition. Lost work has to be found
+// again, so its ids are logged.
 
 type mistake struct{ definition, text string }
 
-// IsNewMistake reports true the first time that it is asked about a text for a definition.
+// IsNewMistake returns true the first time that it is called with a definition and a text.
 func (p *Process) IsNewMistake(definition, text string) bool {
 	_, isKnown := p.mistakes.LoadOrStore(mistake{definition, text}, nil)
 	return !isKnown
@@ -18,10 +18,10 @@ func (p *Process) WarnOfMistake(definition, id, text string, attrs ...any) {
 	}
 }
 
-// mostNamed bounds a line of the log.
+// mostNamed is the maximum number of ids in one log line.
 const mostNamed = 100
 
-// NameLost returns the attributes of a line about one or more events, which were for these executions.
+// NameLost returns the log attributes for one or more lost events, given the ids of their executions.
 func NameLost(ids []string) []any {
 	attrs := []any{"count", len(ids), "execution", ids[len(ids)-1]}
 	if len(ids) > 1 {

@@ -23,14 +23,14 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// Process is one fleet's share of the world. Its fields are set before it is used.
+// Process is the state that all parts of one fleet share. Its fields are set before it is used.
 type Process struct {
 	Store    *actor.Store
 	Log      *slog.Logger
 	Observer Observer
 	Observed bool // the Observer is the application's
 
-	// Rules returns those of a definition, or nil if the fleet does not have it.
+	// Rules returns the rules of a definition, or nil if the fleet does not have the definition.
 	Rules func(definition string) *lifecycle.Rules
 	// Reject is fleet.Reject, and Rejected finds what it made in an error, or returns nil.
 	Reject   func(code, message string) error
@@ -38,9 +38,9 @@ type Process struct {
 
 	Questions  Questions
 	NewMarkers NewMarkers
-	mistakes   sync.Map // those that were logged
+	mistakes   sync.Map // the mistakes that were logged
 
-	// Successes are those of jobs without a record.
+	// Successes tracks the successes of jobs without a record.
 	Successes *cleanup.Successes
 
 	Replies replies.Hub
@@ -51,8 +51,8 @@ type Process struct {
 	// BundlesSlots lets the next worker take one lease for all slots of a definition. Only package fleettest sets it.
 	BundlesSlots atomic.Bool
 
-	SamplesReported   atomic.Bool // an erasure has said that the database's statistics keep some
-	GeneratedReported atomic.Bool // an erasure has said that no prefix finds the ids from Enqueue
+	SamplesReported   atomic.Bool // an erasure has warned that the database's statistics retain samples
+	GeneratedReported atomic.Bool // an erasure has warned that no prefix finds the ids from Enqueue
 }
 
 // Defines reports whether the fleet has a definition.
@@ -81,7 +81,7 @@ func LoadAll[T any](ctx context.Context, s *actor.Store, items []T, id func(T) s
 	return loads
 }
 
-// Observer is the part of fleet.Observer that hears of events and leases.
+// Observer is the part of fleet.Observer that is notified of events and leases.
 type Observer interface {
 	Begin(context.Context, Handling) context.Context
 	End(context.Context, Handling)
@@ -109,18 +109,18 @@ type Rejection struct {
 	Message string `json:"message"`
 }
 
-// Storable returns it as a reply holds it.
+// Storable returns r with its texts shortened and cleaned for storing in a reply.
 func (r Rejection) Storable() Rejection {
 	return Rejection{Code: errortext.Storable(r.Code, errortext.MaxText), Message: errortext.Storable(r.Message, errortext.MaxText)}
 }
 
-// News limits log lines about what may hold for many events to one a minute.
+// News limits the log lines about a condition that may affect many events to one a minute.
 type News struct {
 	mu    sync.Mutex
 	quiet map[string]time.Time
 }
 
-// IsNews reports whether it is time for a line.
+// IsNews reports whether a line about what may be logged now, and if so starts the next minute.
 func (n *News) IsNews(what string) bool {
 	n.mu.Lock()
 	defer n.mu.Unlock()
@@ -135,9 +135,9 @@ func (n *News) IsNews(what string) bool {
 	return true
 }
 
-// CheckWritable reports whether this process may write to its database. Ping alone does not tell:
-// it passes for a file that is open for reading only, and for a user who may only read. And a write without rows still
-// fits into a database that is full.
+// CheckWritable returns an error unless this process can write to its database. Ping alone is not enough: it passes for
+// a read-only file and for a read-only user. A write without rows is not enough either, since it succeeds in a full
+// database.
 func (p *Process) CheckWritable(ctx context.Context) error {
 	eng := p.Store.Sync().Engine()
 	if err := failure.Full(eng); err != nil {

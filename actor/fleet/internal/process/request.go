@@ -4,8 +4,8 @@ import "context"
 
 type requestKey struct{}
 
-// WithRequest describes the request for which an event with a Once key is sent: see RequestKey in package plan. That travels in the
-// context, since package fleethttp has only the public methods to send with.
+// WithRequest returns a context that describes the request for which an event with a Once key is sent: see RequestKey
+// in package plan. It travels in the context because package fleethttp can send only with the public methods.
 func WithRequest(ctx context.Context, digests ...string) context.Context {
 	return context.WithValue(ctx, requestKey{}, digests)
 }

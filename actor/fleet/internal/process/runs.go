@@ -13,29 +13,29 @@ import (
 // Questions are the kinds of events that workflows answer.
 type Questions struct{ declared sync.Map }
 
-// Declare adds one.
+// Declare records that a workflow answers a kind of event.
 func (q *Questions) Declare(workflow, kind string) { q.declared.Store([2]string{workflow, kind}, true) }
 
-// Has reports whether one was declared.
+// Has reports whether a workflow has declared that it answers a kind of event.
 func (q *Questions) Has(workflow, kind string) bool {
 	_, found := q.declared.Load([2]string{workflow, kind})
 	return found
 }
 
-// NewMarkers tells when the function of each workflow has last come to a marker that this process did not know it to have.
+// NewMarkers records when each workflow's function last reached a marker that was new to this process.
 type NewMarkers struct{ times sync.Map }
 
-// Note is called when it has.
+// Note records that a workflow's function has just reached a new marker.
 func (n *NewMarkers) Note(workflow string) { n.times.Store(workflow, time.Now()) }
 
-// HasWithin reports whether that was less than d ago.
+// HasWithin reports whether a workflow's function reached a new marker less than d ago.
 func (n *NewMarkers) HasWithin(workflow string, d time.Duration) bool {
 	at, found := n.times.Load(workflow)
 	return found && time.Since(at.(time.Time)) < d
 }
 
-// forwardReplies sends runs the replies to their calls among events that were dropped. It reads them, since another
-// process may have answered first. If that fails, the runs find them later.
+// forwardReplies sends the replies to dropped calls to the runs that made them. It reads the stored replies, since
+// another process may have answered first. If that fails, the runs find the replies later.
 func (p *Process) forwardReplies(ctx context.Context, dropped []*store.InboxEntry) {
 	var calls []*replies.Call
 	var runs []record.CallingRun

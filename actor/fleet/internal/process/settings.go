@@ -40,7 +40,7 @@ func PausedIn(x *store.Execution, err error) ([]string, error) {
 	return s.Paused, err
 }
 
-// SetPaused pauses a definition, or lets it go on.
+// SetPaused pauses or resumes a definition.
 func (p *Process) SetPaused(ctx context.Context, definition string, paused bool) error {
 	return overtime.Change(ctx, func(ctx context.Context) error { return p.setPaused(ctx, definition, paused) })
 }

@@ -9,10 +9,10 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// maxValues is the size of the values of one event, as a JSON object.
+// maxValues is the maximum size in bytes of one event's values, as a JSON object.
 const maxValues = 4 << 10
 
-// carried is what events carry that are sent under a context.
+// carried holds the values for the events that are sent under a context.
 type carried struct {
 	values store.Object
 	err    error // why a value was refused
@@ -25,7 +25,7 @@ func WithValues(ctx context.Context, values store.Object) context.Context {
 	return context.WithValue(ctx, carriedKey{}, carried{values: values})
 }
 
-// ValuesIn returns the values of a context. With an error, it has refused one.
+// ValuesIn returns the values of a context, and an error if [Carry] has refused one.
 func ValuesIn(ctx context.Context) (store.Object, error) {
 	c, _ := ctx.Value(carriedKey{}).(carried)
 	return c.values, c.err

@@ -2,14 +2,16 @@ package record
 
 import "github.com/quorate/quorate/store"
 
-// One chosen id may have the children of several parents in turn, so it does not tell whose messages and children are
-// found under it. Therefore what such a child publishes or spawns names that child's parent. Only an erasure reads this.
-// Releases up to 0.4 did not write it.
+// Several parents may choose the same id for their children, one after another. The id alone therefore does not show on
+// whose behalf a message or a further child was sent. So whatever such a child publishes or spawns names the child's
+// parent. Only an erasure reads this key. Releases up to 0.4 did not write it.
 
-// BehalfKey is in the Meta of a message or a start, and in the History of the child that the start begins.
+// BehalfKey holds the id of the sender's parent. It is in the Meta of a message or a start, and in the History of the
+// child that the start creates.
 const BehalfKey = "quorate_on_behalf_of"
 
-// MarkBehalf notes on a message or a start what [ChosenBy] says of its sender.
+// MarkBehalf stores in a message or a start the parent that has chosen its sender's id: see [ChosenBy]. It does nothing
+// if chosenBy is empty.
 func MarkBehalf(e *store.Event, chosenBy string) error {
 	if chosenBy == "" {
 		return nil
@@ -17,7 +19,7 @@ func MarkBehalf(e *store.Event, chosenBy string) error {
 	return e.Meta.Set(BehalfKey, chosenBy)
 }
 
-// keepBehalf lets a child remember the mark of its start.
+// keepBehalf copies [BehalfKey] from a child's start to the child's History.
 func keepBehalf(x *store.Execution, start *store.Event) {
 	if chosenBy := get[string](start.Meta, BehalfKey); chosenBy != "" {
 		_ = x.History.Set(BehalfKey, chosenBy) // a string always encodes

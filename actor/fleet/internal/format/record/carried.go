@@ -8,27 +8,27 @@ import (
 )
 
 const (
-	valuesMeta  = "quorate_values"       // in Meta: the application's texts by their names
-	runCarries  = "quorate_carried"      // in History: the Meta that all turns of a run go by
-	spawnValues = "quorate_spawn_values" // in History: the values of a child's start, which go back with its end
+	valuesMeta  = "quorate_values"       // in Meta: the application's carried values, by name
+	runCarries  = "quorate_carried"      // in History: the Meta that applies to all turns of a run
+	spawnValues = "quorate_spawn_values" // in History: the values of a child's start, which its end also carries
 )
 
 // ValuesOf returns the application's values that an event carries.
 func ValuesOf(e *store.Event) store.Object { return get[store.Object](e.Meta, valuesMeta) }
 
-// SetValues replaces them.
+// SetValues replaces the application's values that an event carries.
 func SetValues(e *store.Event, values store.Object) {
 	switch none := (store.Object{}); {
 	case values == none:
 		e.Meta.Delete(valuesMeta)
-	case e.Meta == none: // as most of the time; it spares two allocations
+	case e.Meta == none: // the common case, which saves two allocations
 		e.Meta, _ = store.ParseObject(`{"` + valuesMeta + `":` + values.Raw() + `}`)
 	default:
 		_ = e.Meta.Set(valuesMeta, values)
 	}
 }
 
-// AddValuesUnder gives an event those of some values whose names it does not have.
+// AddValuesUnder adds the values in under to an event. Where both have the same name, the event's own value wins.
 func AddValuesUnder(e *store.Event, under store.Object) {
 	own := ValuesOf(e)
 	if under == (store.Object{}) || under == own {
@@ -45,29 +45,30 @@ func SpawnValues(child *store.Execution) store.Object {
 	return get[store.Object](child.History, spawnValues)
 }
 
-// SetSpawnValues lets a child keep them.
+// SetSpawnValues stores the values under which a child was spawned, unless there are none.
 func SetSpawnValues(child *store.Execution, values store.Object) {
 	if values != (store.Object{}) {
 		_ = child.History.Set(spawnValues, values)
 	}
 }
 
-// Carried is what code runs under.
+// Carried holds the carried values, trace span and priority with which the application's code runs. A workflow run
+// stores them when it starts, so that all of its turns use the same ones.
 type Carried struct {
 	Values store.Object
-	// Span is that of a run's first turn, within which the later ones are. It is zero for other code.
+	// Span is the span of a run's first turn, and the parent of its later turns. It is zero outside of runs.
 	Span Span
-	// Priority is that of a run's start.
+	// Priority is the priority of a run's start.
 	Priority Priority
 }
 
-// CarriedBy returns what a run has kept from its start.
+// CarriedBy returns what [Carried.Keep] has stored in a run.
 func CarriedBy(run *store.Execution) Carried {
 	kept := store.Event{Meta: get[store.Object](run.History, runCarries)}
 	return Carried{Values: ValuesOf(&kept), Span: SpanOf(&kept), Priority: PriorityOf(&kept)}
 }
 
-// Keep lets a run keep it.
+// Keep stores c in the run's History, where [CarriedBy] finds it. If c is zero, Keep removes the stored value.
 func (c Carried) Keep(run *store.Execution) {
 	if c == (Carried{}) {
 		run.History.Delete(runCarries)
@@ -89,8 +90,8 @@ func EndTrace(run *store.Execution) {
 	c.Keep(run)
 }
 
-// ValuesFor returns the values that an execution works under: those of its run, or else of the first of its events that has any.
-// x may be nil.
+// ValuesFor returns the carried values that apply to an execution. A run has its own. Any other execution uses the
+// values of the first waiting event that has some. x may be nil.
 func ValuesFor(x *store.Execution, waiting []store.InboxEntry) (texts map[string]string) {
 	var values store.Object
 	if x != nil && IsRun(x) {
@@ -98,6 +99,6 @@ func ValuesFor(x *store.Execution, waiting []store.InboxEntry) (texts map[string
 	} else if i := slices.IndexFunc(waiting, func(e store.InboxEntry) bool { return e.Event.Meta.Has(valuesMeta) }); i >= 0 {
 		values = ValuesOf(&waiting[i].Event)
 	}
-	_ = values.Decode(&texts) // what is no text stays empty, as for the application
+	_ = values.Decode(&texts) // a value that is not a string stays empty, as it does for the application
 	return texts
 }

@@ -8,14 +8,14 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// A parent may choose the id of a child. That id may be another execution's, or have been an earlier child's. So such a
-// child has a mark: the id of the event that starts it. The parent keeps it as the child's Key, and it goes with the
-// start, the end and the request to cancel.
+// A parent may choose the id of a child. That id may belong to another execution, or have belonged to an earlier child.
+// Such a child is therefore identified by a token, which is the id of its start event. The parent stores the token as
+// the child's Key. The start, the end and a request to cancel all carry it.
 
-// ParentMarkKey is in the child's History, and in the Meta of its end. It is exported for SQL.
+// ParentMarkKey holds the child's token, in the child's History and in the Meta of its end. It is exported for SQL.
 const ParentMarkKey = "quorate_parent_mark"
 
-// ChosenBy returns the parent of an execution if that has chosen its id, or else "".
+// ChosenBy returns the id of x's parent if the parent has chosen x's id, and "" otherwise.
 func ChosenBy(x *store.Execution) string {
 	if x.ParentID == "" || !x.History.Has(ParentMarkKey) {
 		return ""
@@ -23,54 +23,54 @@ func ChosenBy(x *store.Execution) string {
 	return x.ParentID
 }
 
-// Taken is the outcome of a child that has not started, since its id was in use.
+// Taken is the outcome of a child that could not start, because its id was in use.
 const Taken = "taken"
 
 // ErrTaken is flow.ErrTaken. Errors are stored by their texts, so this one must never change.
 var ErrTaken = errors.New("the id is taken by another execution")
 
-// ClaimsID reports whether an event starts a child at a chosen id, and x is not that child.
+// ClaimsID reports whether e starts a child at a chosen id, and x is not that child.
 func ClaimsID(x *store.Execution, e *store.InboxEntry) bool {
 	p, ok := ParentIn(&e.Event)
 	return ok && p.Mark != "" && !HasMark(x, p.Mark)
 }
 
-// HasMark reports whether an execution is the child with that mark.
+// HasMark reports whether x is the child with the given token.
 func HasMark(x *store.Execution, mark string) bool {
 	return get[string](x.History, ParentMarkKey) == mark
 }
 
-// AddressEnd notes on the end of a child its mark, if it has one.
+// AddressEnd adds the child's token, if it has one, to the event that reports its end.
 func AddressEnd(end *store.Event, p Parent) {
 	if p.Mark != "" {
 		_ = end.Meta.Set(ParentMarkKey, p.Mark)
 	}
 }
 
-// IsEndOf reports false if an event is the end of an earlier child with the same id.
+// IsEndOf reports whether an end event belongs to this child, and not to an earlier child with the same id.
 func IsEndOf(child *store.Child, end *store.Event) bool {
 	mark := get[string](end.Meta, ParentMarkKey)
 	return mark == "" || mark == child.Key
 }
 
-// SignCancel notes that a request to cancel is a parent's, if that has chosen the id.
+// SignCancel restricts a request to cancel to the child with p's token. It does nothing if p has not chosen the id.
 func SignCancel(cancel *store.Event, p Parent) {
 	if p.Mark != "" {
 		_ = NameParent(cancel, p)
 	}
 }
 
-// Cancels reports whether a request to cancel is meant for an execution that has this parent, or none.
+// Cancels reports whether a request to cancel applies to an execution with the given parent, which may be zero.
 func Cancels(cancel *store.Event, parent Parent) bool {
 	return !IsSigned(cancel) || get[Parent](cancel.Meta, ParentMeta).Mark == parent.Mark
 }
 
-// IsSigned reports whether a request to cancel is that of a parent which has chosen the id.
+// IsSigned reports whether a request to cancel comes from a parent that has chosen the child's id.
 func IsSigned(cancel *store.Event) bool { return cancel.Meta.Has(ParentMeta) }
 
-// Overtakes reports whether an event starts another job than the child at a chosen id for which x was stored.
+// Overtakes reports whether x was stored for a child at a chosen id, and e starts a different job at that id.
 func Overtakes(x *store.Execution, e *store.InboxEntry) bool {
-	runs := x.Status == store.StatusRunning || x.Status == store.StatusSuspended && e.Replayed // a suspension holds no replay
+	runs := x.Status == store.StatusRunning || x.Status == store.StatusSuspended && e.Replayed // a suspension does not block a replay
 	if x.ParentID == "" || !runs {
 		return false
 	}
@@ -81,7 +81,7 @@ func Overtakes(x *store.Execution, e *store.InboxEntry) bool {
 	return !HasMark(x, p.Mark)
 }
 
-// WithoutParent returns a copy of an execution that is nobody's child.
+// WithoutParent returns a copy of x without its parent and everything that it has inherited from the parent.
 func WithoutParent(x *store.Execution) *store.Execution {
 	x = x.Clone()
 	x.ParentID, x.ChildID = "", ""

@@ -2,10 +2,11 @@ package record
 
 import "github.com/quorate/quorate/store"
 
-// continued is in the History of a run that was restarted after it had continued as new. Its new journal does not show that.
+// continued is in the History of a run that was restarted after it had continued as new. The run's new journal does not
+// show that it had continued.
 const continued = "quorate_continued"
 
-// MarkContinued notes that the input of a restarted run is that of a later round.
+// MarkContinued records that the input of a restarted run comes from continuing as new, and not from its first start.
 func MarkContinued(x *store.Execution) { _ = x.History.Set(continued, true) }
 
 // IsMarkedContinued reports whether [MarkContinued] was called for a run.

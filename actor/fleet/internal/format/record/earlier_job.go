@@ -12,14 +12,15 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// An id has one execution, so its next job replaces the finished one. That commit moves a job which is to stay into a row of
-// its own. The row's data is the part of the execution's JSON that tells of the job, so that SQL reads both alike.
+// An id has only one execution, so its next job replaces the finished one. If the finished job must be retained, the
+// same commit moves it into a row of its own. The row's data is the part of the execution's JSON that describes the
+// job, so SQL can read both in the same way.
 
-// HasEndedAsJob reports whether an execution is a finished job that has kept its record.
+// HasEndedAsJob reports whether x is a finished job with a stored [Job] record.
 func HasEndedAsJob(x *store.Execution) bool { return x.Status.Finished() && x.History.Has(jobKey) }
 
-// EarlierJob returns the row for a finished job that is about to be replaced, or nil if it does not stay. history is how many
-// jobs its id keeps, with the one that replaces it.
+// EarlierJob returns the row for a finished job that is about to be replaced, or nil if the job is not retained.
+// history is the number of jobs that its id retains, including the new one.
 func EarlierJob(x *store.Execution, history int) *plan.EarlierJob {
 	if x.Status != store.StatusFailed && history <= 1 {
 		return nil
@@ -27,10 +28,10 @@ func EarlierJob(x *store.Execution, history int) *plan.EarlierJob {
 	return RowOfJob(x, history)
 }
 
-// StaysIfWithdrawn reports whether a job that is cancelled while it waits gets a row.
+// StaysIfWithdrawn reports whether a job that is cancelled while it waits gets a row in its id's history.
 func StaysIfWithdrawn(start *store.Event, history int) bool { return history > 1 || MendsOf(start) > 0 }
 
-// RowOfJob is [EarlierJob] for a job that stays however it has ended. It is nil if x has kept no record.
+// RowOfJob is [EarlierJob] for a job that is retained whatever its outcome. It returns nil if x has no [Job] record.
 func RowOfJob(x *store.Execution, history int) *plan.EarlierJob {
 	if !HasEndedAsJob(x) {
 		return nil
@@ -58,13 +59,14 @@ func RowOfJob(x *store.Execution, history int) *plan.EarlierJob {
 	return row
 }
 
-// IndexedKey returns what finds a job in the history of an id. The key itself may be another service's, and too long for an index.
+// IndexedKey returns the digest by which a job is found in the history of an id. The key itself may come from another
+// service, and be too long for an index.
 func IndexedKey(id, key string) string {
 	sum := sha256.Sum256([]byte(id + "\x00" + key))
 	return hex.EncodeToString(sum[:16])
 }
 
-// ReadEarlierJob returns the execution that a row was made from, as far as that tells of the job.
+// ReadEarlierJob rebuilds an execution from the row of an earlier job. Only the fields that describe the job are set.
 func ReadEarlierJob(definition, id string, finished time.Time, data string) (*store.Execution, error) {
 	row, err := store.ParseObject(data)
 	if err != nil {
@@ -80,7 +82,8 @@ func ReadEarlierJob(definition, id string, finished time.Time, data string) (*st
 	return x, nil
 }
 
-// ErrorOfEarlierJob returns as much of a failed job's error as the beginning of its row's data has. The input comes later.
+// ErrorOfEarlierJob returns a failed job's error from the beginning of its row's data, and truncates the error where
+// that text ends. The error is stored before the input, so a short prefix of the row is enough.
 func ErrorOfEarlierJob(beginning string) string {
 	const longestEscape = len(`\u0000`)
 	_, quoted, _ := strings.Cut(beginning, `"error":`)

@@ -2,9 +2,10 @@ package record
 
 import "github.com/quorate/quorate/store"
 
-// The jobs of an id share its stream, and the keys of their entries tell them apart. A follower therefore needs the key of the job
-// that has finished the execution. It also needs the end of the job before, which may be replaced between two of its reads. An id
-// whose jobs succeed without emitting stores neither, and neither did releases up to 0.12.
+// The jobs of an id share its stream, and the keys of their entries distinguish them. A follower therefore needs the
+// key of the job that has finished the execution. It also needs the status of the previous job, which may be replaced
+// between two of its reads. An id whose jobs succeed without emitting stores neither. Releases up to 0.12 never stored
+// them.
 
 // These are keys of History.
 const (
@@ -12,6 +13,7 @@ const (
 	priorEmitterKey = "quorate_prior_emitter" // a priorEmitter
 )
 
+// priorEmitter is the key and final status of the job that the current one has replaced.
 type priorEmitter struct {
 	Key    string       `json:"key"`
 	Status store.Status `json:"status"`
@@ -24,7 +26,7 @@ func noteEmitter(x *store.Execution, end JobEnd) {
 	}
 }
 
-// keepPriorEmitter lets the next job of an id remember the finished one.
+// keepPriorEmitter copies the key and status of a finished job into the next job of its id.
 func keepPriorEmitter(next, finished *store.Execution) {
 	if key := EmitterOf(finished); key != "" {
 		_ = next.History.Set(priorEmitterKey, priorEmitter{key, finished.Status})
@@ -34,7 +36,8 @@ func keepPriorEmitter(next, finished *store.Execution) {
 // EmitterOf returns the key of the job that has finished x, or "" if that is not stored.
 func EmitterOf(x *store.Execution) string { return get[string](x.History, emitterKey) }
 
-// StatusOfPriorEmitter returns how the job with a key has ended, or "" unless it is the one that x has replaced.
+// StatusOfPriorEmitter returns the final status of the job with the given key if x has replaced that job, and ""
+// otherwise.
 func StatusOfPriorEmitter(x *store.Execution, key string) store.Status {
 	if prior := get[priorEmitter](x.History, priorEmitterKey); prior.Key == key {
 		return prior.Status

@@ -6,10 +6,11 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// Parent is the execution that is to hear of a child's end. The child learns of it from its first event.
+// Parent is the execution that is notified when a child ends. The child's start names it. It is stored under the names
+// of its fields.
 type Parent struct {
 	Definition, ID string
-	Mark           string `json:",omitempty"` // if it has chosen the child's id: see [ClaimsID]
+	Mark           string `json:",omitempty"` // the child's token, if the parent has chosen the id: see [ClaimsID]
 }
 
 // NameParent makes an event the start of a child.
@@ -30,7 +31,8 @@ func StartsChild(e *store.InboxEntry) bool {
 	return ok
 }
 
-// Adopt gives an execution without a parent the one that an event names, if any, and the event's prefix. e may be nil.
+// Adopt copies the prefix of e to x and, if e starts a child, also its parent and carried values. It does nothing if e
+// is nil, if x already has a parent, or if e claims an id that x already uses.
 func Adopt(x *store.Execution, e *store.InboxEntry) {
 	if e == nil || x.ParentID != "" {
 		return
@@ -60,13 +62,14 @@ func SetParent(x *store.Execution, p Parent) {
 	}
 }
 
-// ParentOf returns the parent of an execution, if it has one in a fleet.
+// ParentOf returns the parent of x, and false if x has no parent in a fleet.
 func ParentOf(x *store.Execution) (Parent, bool) {
 	p := Parent{Definition: get[string](x.History, parentDefinition), ID: x.ParentID, Mark: get[string](x.History, ParentMarkKey)}
 	return p, p.Definition != "" && p.ID != ""
 }
 
-// Child is the data of the event that tells a parent of an end. Handlers get it as a fleet.Child.
+// Child is the data of the event that reports a child's end to its parent. Handlers receive it as a fleet.Child. It is
+// stored under the names of its fields.
 type Child struct {
 	ID, Definition string
 	Finished       bool
@@ -76,7 +79,7 @@ type Child struct {
 	Error          string       `json:",omitempty"`
 }
 
-// EndStatus returns Status, or for an end that an earlier release has sent what its outcome suggests.
+// EndStatus returns Status. Earlier releases sent no status, so for their events it derives one from the outcome.
 func (c *Child) EndStatus() store.Status {
 	switch {
 	case c.Status != "":
@@ -89,10 +92,10 @@ func (c *Child) EndStatus() store.Status {
 	return store.StatusDone
 }
 
-// SetResult sets what the parent gets.
+// SetResult stores the result that x's parent receives when x ends.
 func SetResult(x *store.Execution, o store.Object) error { return x.History.Set(result, o) }
 
-// EndOf returns what the parent of an execution that has finished is told.
+// EndOf returns the data that reports the end of the finished execution x to its parent.
 func EndOf(x *store.Execution) Child {
 	c := Child{ID: x.ID, Definition: x.DefinitionID, Finished: true, Outcome: x.Outcome, Status: x.Status, Error: x.Error}
 	if _, err := x.History.Get(result, &c.Result); err != nil {
@@ -110,10 +113,10 @@ func EndedChild(e *store.Event) string {
 	return get[string](e.Data, "ID")
 }
 
-// Awaits reports whether a program that handles the ends of such children has spawned one.
+// Awaits reports whether x has spawned a child of this definition in a program that handles the ends of such children.
 func Awaits(x *store.Execution, definition string) bool { return x.History.Has(awaits + definition) }
 
-// Await notes that one has.
+// Await records that x has spawned a child of this definition in a program that handles the ends of such children.
 func Await(x *store.Execution, definition string) error {
 	if Awaits(x, definition) {
 		return nil

@@ -12,37 +12,37 @@ import (
 
 // The keys of History. Setting a number, a constant or what came from JSON cannot fail.
 const (
-	// unstartedAt is in an execution that was stored before it had handled any event. It names a
-	// version, so a commit of a release that does not know it makes it void.
+	// unstartedAt marks an execution that was stored before it had handled any event. Its value is the execution's
+	// version, so a commit by a release that ignores this key invalidates it.
 	unstartedAt  Number = UnstartedKey
 	UnstartedKey        = inboxrow.Unstarted // for SQL
 
 	WithdrawnUpTo   Number = inboxrow.Withdrawn   // the last event that was cancelled with the execution
-	RunningChildren Number = "running_children"   // how many have not ended
-	ChildRows       Number = "child_rows"         // how many children are in rows of their own
-	CancelledUpTo   Number = "children_cancelled" // the position of the last child that was asked to end
-	ParkedFrom      Number = inboxrow.ParkedFrom  // the first event that was parked after it had finished, though sent by the time it began
+	RunningChildren Number = "running_children"   // the number of children that have not ended
+	ChildRows       Number = "child_rows"         // the number of children in rows of their own
+	CancelledUpTo   Number = "children_cancelled" // the position of the last child that was asked to cancel
+	ParkedFrom      Number = inboxrow.ParkedFrom  // the first event parked after the run's end that was sent by the time the run began
 	RunVersion      Number = "run_version"        // see [SetRunVersion]
-	StateVersion    Number = "state_version"      // how many migrations the state has had
+	StateVersion    Number = "state_version"      // the number of migrations applied to the state
 
 	HaltedByKey      = inboxrow.HaltedBy    // the id of the parked event; for SQL
 	withdrawnParked  = "withdrawn_parked"   // the ids of cancelled events that a replay may give, or has given, a higher number
-	noState          = inboxrow.NoState     // it went on or ended without its first event, and no handler has had its state
-	reusable         = inboxrow.Reusable    // tells processes without the definition that it has WithReuse
-	parentDefinition = "parent_definition"  // where its end is sent
-	awaits           = "awaits:"            // and a definition: a program that spawned such children handles their ends
-	lastFailure      = inboxrow.LastFailure // it was cancelled when OnFailure had its turn already
-	result           = "result"             // what its parent gets
-	schedulePrefix   = "cron:"              // and a timer's name
+	noState          = inboxrow.NoState     // it continued or ended without its first event, so no handler has set its state
+	reusable         = inboxrow.Reusable    // its definition has WithReuse; for processes without the definition
+	parentDefinition = "parent_definition"  // the definition to which its end is sent
+	awaits           = "awaits:"            // followed by a definition: see [Awaits]
+	lastFailure      = inboxrow.LastFailure // it was cancelled while an event was already waiting for OnFailure
+	result           = "result"             // the result for its parent
+	schedulePrefix   = "cron:"              // followed by a timer's name
 	callers          = "quorate_callers"    // the calls that wait for the end of a run
 	runHeader        = inboxrow.RunHeader   // see package runlog
-	runBuffer        = inboxrow.RunBuffer   // likewise
+	runBuffer        = inboxrow.RunBuffer   // see package runlog
 	unreadable       = "unreadable"         // the broken JSON of an execution that was ended
 )
 
-// get returns the value of a key, such as one of History or Meta: the zero value if it is missing or broken.
+// get returns the value of a key in o, or the zero value if the key is missing or cannot be decoded.
 func get[T any](o store.Object, key string) (zero T) {
-	if !o.Has(key) { // as most of the time; it spares an allocation
+	if !o.Has(key) { // the common case, which saves an allocation
 		return zero
 	}
 	var value T
@@ -52,7 +52,7 @@ func get[T any](o store.Object, key string) (zero T) {
 	return value
 }
 
-// Number is a key whose value is a number.
+// Number is a key of History whose value is a number.
 type Number string
 
 // In reports whether an execution has the number.
@@ -68,16 +68,17 @@ func (n Number) Read(x *store.Execution) (int64, error) {
 	return value, err
 }
 
-// Of is Read that takes a broken number for 0.
+// Of returns the number, or 0 if it is missing or cannot be decoded.
 func (n Number) Of(x *store.Execution) int64 { return get[int64](x.History, string(n)) }
 
-// Set sets the number.
+// Set stores the number in x's History.
 func (n Number) Set(x *store.Execution, value int64) { _ = x.History.Set(string(n), value) }
 
-// Delete removes the number.
+// Delete removes the number from x's History.
 func (n Number) Delete(x *store.Execution) { x.History.Delete(string(n)) }
 
-// Withdraw notes that the events up to a number were cancelled with the execution.
+// Withdraw records that the events up to a sequence number were cancelled with the execution. It never lowers the
+// stored number, and removes the snapshot that belonged to it.
 func Withdraw(x *store.Execution, upTo int64) {
 	WithdrawnUpTo.Set(x, max(upTo, WithdrawnUpTo.Of(x)))
 	x.History.Delete(withdrawnSnapshot)
@@ -93,8 +94,8 @@ func SetWithdrawnParked(x *store.Execution, ids []string) {
 
 func withdrawnParkedOf(x *store.Execution) []string { return get[[]string](x.History, withdrawnParked) }
 
-// IsWithdrawn reports whether an event was cancelled with the execution. One that a request to cancel has
-// left to OnFailure is not, until its run has ended.
+// IsWithdrawn reports whether e was cancelled with the execution x. An event that a request to cancel has left to
+// OnFailure counts as cancelled only once x has finished.
 func IsWithdrawn(x *store.Execution, e *store.InboxEntry) bool {
 	isLeftToOnFailure := e.ExhaustedAfter > 0 && !x.Status.Finished() && x.History.Has(lastFailure)
 	if !facts.HasWithdrawn(x.History) || IsOwn(e) || isLeftToOnFailure {
@@ -104,7 +105,7 @@ func IsWithdrawn(x *store.Execution, e *store.InboxEntry) bool {
 	return isEarlier || e.Replayed && slices.Contains(withdrawnParkedOf(x), e.Event.ID)
 }
 
-// LeaveToOnFailure prepares a run for a commit that withdraws all its events but the one that was given up.
+// LeaveToOnFailure prepares x for a commit that cancels all of its events except the one that waits for OnFailure.
 func LeaveToOnFailure(x *store.Execution) {
 	KeepUnstarted(x)
 	_ = x.History.Set(lastFailure, true)
@@ -113,7 +114,7 @@ func LeaveToOnFailure(x *store.Execution) {
 // KeepUnreadable stores the text of an execution that could not be read.
 func KeepUnreadable(x *store.Execution, text string) error { return x.History.Set(unreadable, text) }
 
-// IsRun reports whether an execution is the run of a workflow that has begun.
+// IsRun reports whether x is a workflow run that has begun.
 func IsRun(x *store.Execution) bool { return facts.IsRun(x.History) }
 
 // RunHeader returns the header of a run's journal.
@@ -122,7 +123,7 @@ func RunHeader[H any](x *store.Execution) (h H, err error) {
 	return h, err
 }
 
-// SetRunHeader makes an execution a run.
+// SetRunHeader stores the header of a journal, which makes x a run.
 func SetRunHeader[H any](x *store.Execution, h H) error { return x.History.Set(runHeader, h) }
 
 // strictZero is how version 0 is stored, unless the run is lenient. Release 0.12 would replay a run of version 0
@@ -138,7 +139,7 @@ func SetRunVersion(x *store.Execution, version int, isLenient bool) {
 	}
 }
 
-// VersionOfRun returns the version that a stored [RunVersion] stands for.
+// VersionOfRun converts a stored [RunVersion] to the version of flow.WithVersion.
 func VersionOfRun(stored int64) int {
 	if stored == strictZero {
 		return 0
@@ -146,7 +147,7 @@ func VersionOfRun(stored int64) int {
 	return int(stored)
 }
 
-// RunBuffer returns the entries of a journal that are kept in its execution.
+// RunBuffer returns the journal entries that are buffered in the execution.
 func RunBuffer(x *store.Execution) (store.Object, error) {
 	if !x.History.Has(runBuffer) {
 		return store.Object{}, nil
@@ -156,7 +157,7 @@ func RunBuffer(x *store.Execution) (store.Object, error) {
 	return buffer, err
 }
 
-// SetRunBuffer replaces them. Nil removes them.
+// SetRunBuffer replaces the journal entries that are buffered in the execution. A nil buffer removes them.
 func SetRunBuffer(x *store.Execution, buffer json.RawMessage) error {
 	if buffer == nil {
 		x.History.Delete(runBuffer)
@@ -165,10 +166,10 @@ func SetRunBuffer(x *store.Execution, buffer json.RawMessage) error {
 	return x.History.Set(runBuffer, buffer)
 }
 
-// lastShown holds what a run showed, once its result has taken that place in Context.
+// lastShown holds the value that a run showed last, after its result has replaced that value in Context.
 const lastShown = "quorate_shown"
 
-// KeepShown prepares a run for getting its result.
+// KeepShown saves the value that a run shows. Call it before the result overwrites Context.
 func KeepShown(run *store.Execution) error {
 	if run.Context.Len() == 0 {
 		return nil
@@ -176,7 +177,7 @@ func KeepShown(run *store.Execution) error {
 	return run.History.Set(lastShown, run.Context)
 }
 
-// ShownBy returns what a run has shown last. It is empty if that is nothing.
+// ShownBy returns the value that a run showed last, or an empty object.
 func ShownBy(run *store.Execution) (shown store.Object, err error) {
 	if run.Status != store.StatusDone {
 		return run.Context, nil
@@ -185,7 +186,7 @@ func ShownBy(run *store.Execution) (shown store.Object, err error) {
 	return shown, err
 }
 
-// ShownBeforeResult is [ShownBy] as JSON if a result has taken its place, and otherwise "".
+// ShownBeforeResult returns [ShownBy] as JSON if the run's result has replaced it in Context, and "" otherwise.
 func ShownBeforeResult(run *store.Execution) string {
 	if shown, _ := ShownBy(run); run.Status == store.StatusDone && shown.Len() > 0 {
 		return shown.Raw()

@@ -13,39 +13,41 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// A job's start is removed with the commit that ends the job. So that commit keeps in History what operators want to
-// know later, and what a failed job needs to run again. Releases up to 0.4 did not write it.
+// The commit that ends a job removes its start. That commit therefore stores a record in History, with what operators
+// want to know later and what a failed job needs to run again. Releases up to 0.4 did not write the record.
 
 const (
 	jobKey     = inboxrow.JobRecord // in History: a [Job]
 	mendsMeta  = "quorate_mends"    // in the Meta of a start: how often its job was mended after it had ended as failed
 	errorsMeta = "quorate_errors"   // in the Meta of a start: the errors that its job had before it was mended
 	sendsMeta  = "quorate_sends"    // in the Meta of a start: the value of [SendsCursor] when its job ended as failed
-	parentTold = "quorate_told_of"  // in History: the parent has heard of an earlier end of this job
+	parentTold = "quorate_told_of"  // in History: the parent was notified of an earlier end of this job
 )
 
 const (
-	// maxJobInput bounds the input that is kept only to be shown. That of a failed job may be as large as there is room.
+	// maxJobInput limits an input that is stored only for display. A failed job's input may use all available room.
 	maxJobInput = 64 << 10
 	maxJobError = 1 << 10
 )
 
-// Job is what a finished job has kept of its start.
+// Job is the record that a finished job stores of its start and its attempts.
 type Job struct {
 	Sent     int64 `json:"sent"` // milliseconds since 1970; 0 if the sender has given no time
 	Attempts int   `json:"attempts"`
-	// Errors are those of the latest attempts that failed, the last one last.
+	// Errors are the errors of the latest failed attempts, oldest first.
 	Errors []string `json:"errors"`
-	// Stack is that of the panic by which it has failed, or "".
+	// Stack is the stack trace of the panic that made the job fail, or "".
 	Stack string `json:"stack"`
-	// Input is the data of the start, or nil if that was not kept.
+	// Input is the data of the start, or nil if it was not stored.
 	Input *store.Object `json:"input"`
-	// Began, in milliseconds since 1970, Took, in microseconds, and By are the [Attempt], if that is known.
+	// Began, Took and By describe the last [Attempt], if it is known. Began is in milliseconds since 1970, and Took in
+	// microseconds.
 	Began int64  `json:"began"`
 	Took  int64  `json:"took"`
 	By    string `json:"by"`
-	// Key and Meta are those of the start. A failed job keeps both. With a history, a cancelled one keeps its Key.
-	// Any other job keeps the part of Meta that a rerun needs, if it keeps its input.
+	// Key and Meta are the id and Meta of the start. A failed job stores both. A cancelled job stores its Key if the
+	// definition has a history. A job that has not failed stores only the part of Meta that a rerun needs, and only
+	// together with its input.
 	Key  string       `json:"key"`
 	Meta store.Object `json:"meta"`
 	// Due is the time for which a cancelled job was scheduled, in milliseconds since 1970, or 0 if it was due already. It is nil for
@@ -66,7 +68,7 @@ type Attempt struct {
 	Began   time.Time
 	Took    time.Duration
 	Process string
-	Stack   string // if it has panicked
+	Stack   string // the stack trace, if the function panicked
 }
 
 // LastAttempt returns the fields of the [Attempt], or zero values.
@@ -81,21 +83,21 @@ func (j Job) LastAttempt() (began time.Time, took time.Duration, process string)
 type JobEnd struct {
 	Start    *store.Event
 	Attempts int
-	// Errors are those of the latest attempts that failed, the last one last.
+	// Errors are the errors of the latest failed attempts, oldest first.
 	Errors       []string
 	Stack        string
 	Last         Attempt // zero if it is not known
 	WithoutInput bool
-	// WithKey lets a job that has not failed keep the key of its start.
+	// WithKey stores the key of the start even if the job has not failed.
 	WithKey bool
-	// MayHaveEmitted tells that the stream of the id may have entries of the job.
+	// MayHaveEmitted is true if the stream of the id may have entries of the job.
 	MayHaveEmitted bool
 	// Due is [Job.Due].
 	Due *int64
 }
 
-// KeepJob notes a job in the execution that it has finished. A job must not fail for its record, so the record leaves
-// out what would let the execution grow beyond room bytes, or what is nested too deeply.
+// KeepJob stores the [Job] record in the execution that the job has finished. A job must not fail because of its
+// record, so the record omits whatever would make the execution larger than room bytes, or is nested too deeply.
 func KeepJob(x *store.Execution, end JobEnd, room int) {
 	x.History.Delete(jobKey)
 	noteEmitter(x, end)
@@ -115,14 +117,14 @@ func KeepJob(x *store.Execution, end JobEnd, room int) {
 	if end.Stack != "" && keep(end.addTo(x.History, wantsInput, hasFailed)) {
 		return
 	}
-	end.Stack = "" // A retry needs the input, so the stack goes first.
+	end.Stack = "" // A retry needs the input, so the stack is dropped first.
 	if !keep(end.addTo(x.History, wantsInput, hasFailed)) {
 		keep(end.addTo(x.History, false, false))
 	}
 }
 
-// addTo returns the JSON of a History with a [Job] in it. It writes that by hand and in one piece, since every job pays
-// for it.
+// addTo returns the JSON of history with a [Job] added. It writes the JSON directly and in one piece, because every job
+// pays for this.
 func (end JobEnd) addTo(history store.Object, withInput, toMend bool) string {
 	var scratch [512]byte
 	start := end.Start
@@ -180,7 +182,7 @@ func (end JobEnd) addTo(history store.Object, withInput, toMend bool) string {
 	return string(text[:inputAt]) + input + string(text[inputAt:]) + "}}"
 }
 
-// JobOf returns what a finished job has kept, if it has, and if that can be read.
+// JobOf returns the record of a finished job, and false if there is none or it cannot be decoded.
 func JobOf(x *store.Execution) (job Job, found bool) {
 	found, err := x.History.Get(jobKey, &job)
 	if err != nil {
@@ -189,14 +191,14 @@ func JobOf(x *store.Execution) (job Job, found bool) {
 	return job, found
 }
 
-// StartAgain returns the event that lets a failed job run again, with its input, its key and its errors. It returns
-// false if the job has not kept the first two.
+// StartAgain returns the event that runs a failed job again, with its input, key and errors. It returns false if the
+// record lacks the input or the key.
 func (j Job) StartAgain() (store.Event, bool) {
 	if j.Input == nil || j.Key == "" {
 		return store.Event{}, false
 	}
 	start := store.Event{ID: j.Key, Kind: StartKind, Data: *j.Input, Meta: j.Meta, CreatedTime: j.SentAt()}
-	// The event takes a new place in line, and no other send may stand for it.
+	// The event takes a new place in the queue, and must not be merged into another send.
 	start.Meta.Delete(firstSeq)
 	start.Meta.Delete(UniqueKey)
 	var errors string
@@ -206,7 +208,8 @@ func (j Job) StartAgain() (store.Event, bool) {
 	return start, cmp.Or(start.Meta.Set(mendsMeta, MendsOf(&start)+1), start.Meta.Set(errorsMeta, errors)) == nil
 }
 
-// ErrorsBeforeMend returns the errors that [Job.StartAgain] has put into an event, as the text of an inbox row has them.
+// ErrorsBeforeMend returns the errors that [Job.StartAgain] has put into an event, in the format of an inbox row's
+// earlier errors.
 func ErrorsBeforeMend(start *store.Event) string { return get[string](start.Meta, errorsMeta) }
 
 // SetSends puts the value of [SendsCursor] into the start of a job that ends as failed.
@@ -214,14 +217,14 @@ func SetSends(start *store.Event, cursor string) error {
 	return start.Meta.Set(sendsMeta, json.RawMessage(cursor))
 }
 
-// SendsIn returns that value, or "".
+// SendsIn returns the cursor that [SetSends] has stored in a start, or "".
 func SendsIn(start *store.Event) string { return string(get[json.RawMessage](start.Meta, sendsMeta)) }
 
-// MendsOf returns how often [Job.StartAgain] has made an event.
+// MendsOf returns how often the job of a start was mended with [Job.StartAgain].
 func MendsOf(start *store.Event) int64 { return get[int64](start.Meta, mendsMeta) }
 
-// WasParentTold reports whether an execution is a child that runs again after its parent has heard of its failure.
+// WasParentTold reports whether x is a child that runs again after its parent was notified of its failure.
 func WasParentTold(x *store.Execution) bool { return x.History.Has(parentTold) }
 
-// TellParentAgain lets such a child report its next end too, since its parent may be retried.
+// TellParentAgain lets a child that runs again report its next end too, since its parent may be retried.
 func TellParentAgain(x *store.Execution) { x.History.Delete(parentTold) }

@@ -4,10 +4,10 @@ package record
 // effects of the work that a later attempt skips.
 const KeptPrefix = OwnPrefix + "kept/"
 
-// KeptByCursors is the name of the entry among the cursors of a workflow's step that holds the step's requests. Every
-// release leaves that entry in place until the step succeeds.
+// KeptByCursors names the entry that holds a workflow step's requests, among the step's cursors. Every release leaves
+// that entry in place until the step succeeds.
 const KeptByCursors = KeptPrefix + "all"
 
-// SendsCursor is the name of the cursor that tells what the earlier attempts of an event's handler, or of a workflow's step, have
-// sent outside their commit.
+// SendsCursor names the cursor that records what the earlier attempts of a handler or a workflow step have sent outside
+// their commit.
 const SendsCursor = OwnPrefix + "sends"

@@ -6,15 +6,16 @@ import (
 	"time"
 )
 
-// A named limit has three sorts of rows in quorate_permits, which the column definition_id tells apart.
+// A named limit has three kinds of rows in quorate_permits, which differ in the column definition_id.
 const (
-	// NamedLimitPrefix and the limit's name are the definition of its ledgers. Their names are [RunningBound] and [RateBound],
-	// with [ByGroup] if it has a By.
+	// NamedLimitPrefix, followed by the limit's name, is the definition of the limit's ledgers. The ledgers are named
+	// [RunningBound] and [RateBound], followed by [ByGroup] if the limit has a By.
 	NamedLimitPrefix = "quorate/limit/"
-	// LimitUses has the [LimitNumbers] of the program. The name is the limit's, and the group a definition that uses it.
+	// LimitUses is the definition of the rows with the [LimitNumbers] that the program declares. Each row has the
+	// limit's name, and its group is a definition that uses the limit.
 	LimitUses = "quorate/limit-uses"
-	// LimitSettings has the [LimitNumbers] of one bound that were set at run time. The name is that of [SettingName].
-	// The empty group stands for all that have no row.
+	// LimitSettings is the definition of the rows with the [LimitNumbers] that were set for one bound at run time.
+	// [SettingName] returns their name. The row with the empty group applies to all groups without a row.
 	LimitSettings = "quorate/limit-settings"
 )
 
@@ -24,22 +25,22 @@ const (
 	RateBound    = "rate"
 )
 
-// ByGroup follows the name of a bound that has a By in the key of its ledgers. Its settings go by the name alone.
+// ByGroup follows a bound's name in the key of its ledgers if the limit has a By. Settings use the name without it.
 const ByGroup = " by group"
 
 // SettingName returns the name of the rows that set a bound of a limit.
 func SettingName(limit, bound string) string { return limit + " " + bound }
 
-// LimitOfSetting returns the limit in what [SettingName] has returned.
+// LimitOfSetting extracts the limit's name from a result of [SettingName].
 func LimitOfSetting(name string) string { return name[:max(0, strings.LastIndexByte(name, ' '))] }
 
-// LimitNumbers are those of a fleet.Limit. Per and Burst are set whenever Rate is.
+// LimitNumbers are the numbers of a fleet.Limit. Per and Burst are set whenever Rate is.
 type LimitNumbers struct {
 	Running int           `json:"running,omitempty"`
 	Rate    int           `json:"rate,omitempty"`
 	Per     time.Duration `json:"per,omitempty"`
 	Burst   int           `json:"burst,omitempty"`
-	// Grouped tells that the limit has a By.
+	// Grouped is true if the limit has a By.
 	Grouped bool `json:"grouped,omitempty"`
 }
 

@@ -15,10 +15,10 @@ const (
 	ParentMeta  = "parent"
 	firstMeta   = "quorate_first"
 	traceparent = "traceparent"  // the span that sent it, as W3C Trace Context writes it
-	tracestate  = "tracestate"   // what goes with that span
+	tracestate  = "tracestate"   // the W3C trace state of that span
 	callMeta    = "quorate_call" // asks for a reply: plainCall or onceCall
 
-	TickKey = inboxrow.TickKey // the time of its tick
+	TickKey = inboxrow.TickKey // the time for which a tick was scheduled
 )
 
 // Span is the two headers of W3C Trace Context. The zero value is no span.
@@ -29,7 +29,7 @@ func SpanOf(e *store.Event) Span {
 	return Span{Parent: TraceOf(e), State: get[string](e.Meta, tracestate)}
 }
 
-// SetSpan replaces it.
+// SetSpan replaces the span that has sent an event.
 func SetSpan(e *store.Event, s Span) error {
 	if err := e.Meta.Set(traceparent, s.Parent); err != nil {
 		return err
@@ -41,13 +41,14 @@ func SetSpan(e *store.Event, s Span) error {
 	return e.Meta.Set(tracestate, s.State)
 }
 
-// TraceOf returns the traceparent of that span, or "".
+// TraceOf returns the traceparent of the span that has sent an event, or "".
 func TraceOf(e *store.Event) string { return get[string](e.Meta, traceparent) }
 
 // SetTrace is SetSpan for a span of which only the traceparent is known.
 func SetTrace(e *store.Event, parent string) error { return SetSpan(e, Span{Parent: parent}) }
 
-// NameFirst lets a request to cancel name the event that begins its execution, which saves a search.
+// NameFirst stores in a request to cancel the sequence number of the event that creates its execution. That saves a
+// search of the inbox.
 func NameFirst(cancel *store.Event, seq int64) { _ = cancel.Meta.Set(firstMeta, seq) }
 
 // NamedFirst returns the number that [NameFirst] has set, or 0.
@@ -56,23 +57,23 @@ func NamedFirst(cancel *store.Event) int64 { return get[int64](cancel.Meta, firs
 // HoldKey makes an event keep a Once key from expiring while it waits. digest is the result of [plan.KeyOfSend].
 func HoldKey(e *store.Event, digest string) { _ = e.Meta.Set(plan.HeldKey, digest) }
 
-// SetRequest tells the store for which request an event with a Once key is sent: see [plan.RequestKey].
+// SetRequest records for which request an event with a Once key is sent: see [plan.RequestKey].
 func SetRequest(e *store.Event, digests []string) { _ = e.Meta.Set(plan.RequestKey, digests) }
 
-// MarkReplaceable tells of a timer that each plain event of its execution replaces it.
+// MarkReplaceable records that each plain event of a timer's execution replaces the timer.
 func MarkReplaceable(timer *store.Event) error { return timer.Meta.Set(inboxrow.Replaceable, true) }
 
-// IsReplaceable reports whether it was marked so.
+// IsReplaceable reports whether [MarkReplaceable] was called for a timer.
 func IsReplaceable(timer *store.Event) bool { return timer.Meta.Has(inboxrow.Replaceable) }
 
-// Schedule is a repeating timer. It names one pending tick, and only the end of that tick sets the
-// next, in a commit of the execution. So nothing that is repeated or replayed can double it.
+// Schedule is a repeating timer. It names one pending tick, and only the end of that tick sets the next one, in a
+// commit of the execution. A repeated or replayed event therefore cannot start a second series.
 type Schedule struct {
 	Expr string    `json:"expr"`
 	Zone string    `json:"zone,omitempty"`
 	Tick time.Time `json:"tick"`
 	Key  string    `json:"key"` // the id of the tick's event
-	// Last is the tick before. Releases up to 0.5 left it out.
+	// Last is the previous tick. Releases up to 0.5 did not write it.
 	Last time.Time `json:"last,omitzero"`
 }
 
@@ -119,14 +120,14 @@ const (
 	CallIDLength = 32
 	// CallerPrefix goes before the id of a call among the [Callers] of a run.
 	CallerPrefix = "quorate_caller:"
-	// ReplyLife is how long a reply is kept at least.
+	// ReplyLife is the minimum time for which a reply is stored.
 	ReplyLife = 10 * time.Minute
 
 	plainCall, onceCall = "plain", "once"
-	onceLife            = 24 * time.Hour // from the call on, so that the reply does not outlive its key
+	onceLife            = 24 * time.Hour // counted from the call, so that the reply does not outlive its key
 )
 
-// AskForReply makes an event a call. once tells that it has a key.
+// AskForReply turns an event into a call. once is true if the call has a key.
 func AskForReply(e *store.Event, once bool) {
 	if once {
 		_ = e.Meta.Set(callMeta, onceCall)
@@ -150,8 +151,8 @@ func ReplyExpiry(e *store.Event) time.Time {
 	return expires
 }
 
-// KeyedReplyExpiry returns until when a key needs the reply to work that began at some time, and ends now. If the work has
-// outlasted the key's usual life, it has held the key, whose life then begins anew.
+// KeyedReplyExpiry returns until when a key needs the reply to work that began at the given time and ends now. Work
+// that outlasts the key's usual lifetime holds the key, and the lifetime starts again when the work ends.
 func KeyedReplyExpiry(began time.Time) time.Time {
 	if HasOutlastedKeys(began) {
 		began = time.Now()
@@ -159,14 +160,15 @@ func KeyedReplyExpiry(began time.Time) time.Time {
 	return began.Add(onceLife)
 }
 
-// HasOutlastedKeys reports whether work that began at some time has had to hold its keys.
+// HasOutlastedKeys reports whether work that began at the given time has run for longer than a key's usual lifetime,
+// and so has had to hold its keys.
 func HasOutlastedKeys(began time.Time) bool { return time.Since(began) >= onceLife }
 
-// Callers holds for each call that waits for the end of a run, under its id behind [CallerPrefix], the
-// earliest expiry of its reply, in milliseconds since 1970.
+// Callers are the calls that wait for the end of a run. Each key is [CallerPrefix] followed by a call's id. The value
+// is the earliest expiry of the reply, in milliseconds since 1970.
 type Callers map[string]int64
 
-// AddCaller notes a call, and returns how many there are.
+// AddCaller adds a call to the [Callers] of x, and returns their new number.
 func AddCaller(x *store.Execution, call *store.Event) (int, error) {
 	var all Callers
 	if _, err := x.History.Get(callers, &all); err != nil {
@@ -185,17 +187,17 @@ func AddCaller(x *store.Execution, call *store.Event) (int, error) {
 	return len(all), SetCallers(x, all)
 }
 
-// SetCallers replaces the calls that wait.
+// SetCallers replaces the [Callers] of x.
 func SetCallers(x *store.Execution, all Callers) error { return x.History.Set(callers, all) }
 
-// TakeCallers removes and returns them. Those of a broken list get no reply.
+// TakeCallers removes and returns the [Callers] of x. If the list cannot be decoded, its calls get no reply.
 func TakeCallers(x *store.Execution) Callers {
 	defer x.History.Delete(callers)
 	return get[Callers](x.History, callers)
 }
 
 const (
-	// UniqueKey is in the Meta of a job's start that others like it may stand for; for SQL.
+	// UniqueKey is in the Meta of a job's start that may be merged with its duplicates. It is exported for SQL.
 	UniqueKey = "quorate_unique"
 	// UniqueCheckpoint is the name of the checkpoint that such an event gets before its first attempt. Its value is
 	// a [DuplicateChoice].
@@ -205,7 +207,7 @@ const (
 // MarkUnique makes an event unique.
 func MarkUnique(e *store.Event) { _ = e.Meta.Set(UniqueKey, true) }
 
-// IsUnique reports whether it is.
+// IsUnique reports whether [MarkUnique] was called for an event.
 func IsUnique(e *store.Event) bool { return e.Meta.Has(UniqueKey) }
 
 // firstSeq is in the Meta of an event that was sent again, and of the successor of a job.
@@ -214,11 +216,12 @@ const firstSeq = inboxrow.FirstSeq
 // KeepSeq prepares an event for being sent again, so that [SeqOf] stays the same.
 func KeepSeq(e *store.InboxEntry) { _ = e.Event.Meta.Set(firstSeq, SeqOf(e)) }
 
-// SeqOf returns the number that an event got when it was first sent, by which a request to cancel covers it.
+// SeqOf returns the sequence number that an event got when it was first sent. That number decides whether a request to
+// cancel covers the event.
 func SeqOf(e *store.InboxEntry) int64 { return cmp.Or(get[int64](e.Event.Meta, firstSeq), e.Seq) }
 
-// MarkSuccessor makes a start the next run of the job that has sent it to its own id. A request to cancel that covers the job then
-// covers the successor too, even if that is stored later.
+// MarkSuccessor makes a start the next run of the job that has sent it to its own id. A request to cancel that covers
+// the job then covers the successor too, even if the successor is stored later.
 func MarkSuccessor(start *store.Event, job *store.InboxEntry) {
 	_ = start.Meta.Set(firstSeq, SeqOf(job))
 	if transaction := get[string](job.Event.Meta, plan.TransactionKey); transaction != "" {
@@ -226,8 +229,8 @@ func MarkSuccessor(start *store.Event, job *store.InboxEntry) {
 	}
 }
 
-// DuplicateChoice tells for which other event a unique job runs.
+// DuplicateChoice names the last duplicate that a unique job has merged.
 type DuplicateChoice struct {
-	// Seq is its number, or 0 if none waited when the job began.
+	// Seq is the duplicate's sequence number, or 0 if none was waiting when the job began.
 	Seq int64 `json:"stands_for_event,omitempty"`
 }

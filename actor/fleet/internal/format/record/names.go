@@ -21,23 +21,23 @@ const (
 	StartKind    = inboxrow.StartKind // begins a child, a job or a run
 	CancelKind   = inboxrow.CancelKind
 	WakeKind     = inboxrow.WakeKind
-	ResumeKind   = "fleet:resume" // gives a run the turn that a wake event does not, and has that one's data
-	RetryKind    = "fleet:retry"  // lets a failed run go on
+	ResumeKind   = "fleet:resume" // gives a run a turn after a wake event, whose data it repeats
+	RetryKind    = "fleet:retry"  // lets a failed run continue
 	ScheduleKind = "schedule"     // makes the owner of a periodic job store its expression
 	OwnPrefix    = "fleet:"
-	TimerPrefix  = "timer:" // and the timer's name
-	ChildPrefix  = "child:" // and the definition of the child that has ended
+	TimerPrefix  = "timer:" // followed by the timer's name
+	ChildPrefix  = "child:" // followed by the definition of the child that has ended
 )
 
-// The names of what the fleet keeps for itself.
+// The names that the fleet reserves for itself.
 const (
 	SettingsID      = "quorate/fleet"         // the execution that holds the pauses; its trace is the audit log
-	PublisherPrefix = "publisher:"            // and a target: the definition of its messages
-	PeriodicPrefix  = inboxrow.PeriodicPrefix // and a job's name: its one execution
+	PublisherPrefix = "publisher:"            // followed by a target: the definition of its messages
+	PeriodicPrefix  = inboxrow.PeriodicPrefix // followed by a job's name: its only execution
 	SlotsPrefix     = "fleet/"                // see [SlotsOf]
-	FullSlots       = "fleet-full"            // a worker takes part in them while it finds the database full
-	PermitsPrefix   = "fleet/permits/"        // and a number: the lock under which a process holds permits
-	ChangedPrefix   = ".changed:"             // and a definition: the label of an execution whose status another service has set
+	FullSlots       = "fleet-full"            // the slots that a worker joins while it finds the database full
+	PermitsPrefix   = "fleet/permits/"        // followed by a number: the lock under which a process holds permits
+	ChangedPrefix   = ".changed:"             // followed by a definition: labels an execution whose status another service has set
 	RunTimer        = "workflow"              // a run's only timer
 )
 
@@ -46,7 +46,8 @@ const (
 	encodedMark = "::"
 )
 
-// SlotsOf returns the name of a definition's slots. It is encoded if it has other letters than a lock's may.
+// SlotsOf returns the name of a definition's slots. The definition is encoded if it has characters that a lock's name
+// may not have.
 func SlotsOf(definition string) string {
 	if strings.Trim(definition, lockLetters) != "" {
 		definition = encodedMark + base64.RawURLEncoding.EncodeToString([]byte(definition))
@@ -63,24 +64,28 @@ func DefinitionOf(slots string) string {
 	return name
 }
 
-// Wake is the data of a wake event. Unless it names events that are gone, it ends the backoff of the execution's events.
+// Wake is the data of a wake event. The event ends the backoff of the execution's events, unless Discarded names events
+// that are gone.
 type Wake struct {
 	Discarded []int64 `json:"discarded,omitempty"`
-	// Handled tells that another process has handled or parked those, so that nothing is missed.
+	// Handled is true if another process has handled or parked the events in Discarded, so that nothing was missed.
 	Handled bool `json:"handled,omitempty"`
-	// Deleted tells that their execution went with them, so that a handler which runs for one is interrupted.
+	// Deleted is true if the execution was deleted with those events. A handler that runs for one of them is
+	// interrupted.
 	Deleted bool `json:"deleted,omitempty"`
-	// CancelledUpTo is the request to cancel that it follows. The id's next run may have begun before it is read,
-	// so it ends only the backoff of events that the request has covered.
+	// CancelledUpTo is the sequence number of the request to cancel that caused the wake event. The id's next run may
+	// begin before the wake event is read, so it ends the backoff only of events that the request covers.
 	CancelledUpTo int64 `json:"cancelled_up_to,omitempty"`
-	// GivenUp is an event whose handler is called again if it hangs. Hung asks the same for the steps of a run.
+	// GivenUp is the sequence number of an event whose handler is called again if it hangs. Hung asks the same for the
+	// steps of a run.
 	GivenUp int64 `json:"given_up,omitempty"`
 	Hung    bool  `json:"give_up_hung,omitempty"`
-	// Outside tells that another service has changed the status.
+	// Outside is true if another service has changed the status.
 	Outside bool `json:"outside,omitempty"`
 }
 
-// WakeIn returns the data of a wake event. If that is broken it is zero, after which all rows are read again.
+// WakeIn returns the data of a wake event. Broken data yields the zero value, which makes the owner read all rows
+// again.
 func WakeIn(e *store.InboxEntry) (w Wake) {
 	if e.Event.Data.Decode(&w) != nil {
 		return Wake{}
@@ -89,8 +94,8 @@ func WakeIn(e *store.InboxEntry) (w Wake) {
 	return w
 }
 
-// IsOwn reports whether the fleet itself has sent an event. The kind alone does not tell: an
-// application may have kinds such as "child:added".
+// IsOwn reports whether the fleet itself has sent an event. The kind alone is not enough, because an application may
+// have kinds such as "child:added".
 func IsOwn(e *store.InboxEntry) bool {
 	switch kind := e.Event.Kind; {
 	case kind == CancelKind, kind == WakeKind, RepliedCall(&e.Event) != "":
@@ -104,8 +109,8 @@ func IsOwn(e *store.InboxEntry) bool {
 // LastDue is the latest time that every engine, and JSON, can hold.
 var LastDue = time.Date(9999, time.December, 31, 0, 0, 0, 0, time.UTC)
 
-// DueAt returns what is stored for a time of the application's: the zero time for one that has
-// passed, since the earliest times mark urgent events.
+// DueAt returns the due time to store for a time that the application has given. A time in the past becomes the zero
+// time, because the earliest times mark urgent events. Later times are capped at [LastDue].
 func DueAt(t time.Time) time.Time {
 	switch {
 	case t.Unix() >= LastDue.Unix(): // After overflows for the largest times
@@ -116,7 +121,7 @@ func DueAt(t time.Time) time.Time {
 	return time.Time{}
 }
 
-// packed is the only member of an object that stands for another JSON value.
+// packed is the only member of an object that wraps another JSON value.
 const packed = inboxrow.Packed
 
 // Pack encodes any JSON value as an object. An object stays as it is, so untyped senders can send it too.
@@ -133,7 +138,7 @@ func Pack(v any) (store.Object, error) {
 	return store.ParseObject(`{"` + packed + `":` + text + `}`)
 }
 
-// Unpack returns the JSON value that an object stands for.
+// Unpack returns the JSON value that [Pack] has encoded as o.
 func Unpack(o store.Object) string {
 	first := ""
 	for key, text := range jsontext.Parts(o.Raw()) {

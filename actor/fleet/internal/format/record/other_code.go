@@ -12,16 +12,16 @@ import (
 var (
 	// ErrOtherCode is for a lenient run. It rests on a guess, which the same process may revise.
 	ErrOtherCode = errors.New("waits for a program whose code matches the journal")
-	// ErrOtherVersion tells that a process does not serve the run's version, or that its code for that version does not
-	// fit the journal. That holds for as long as the process lives.
+	// ErrOtherVersion means that a process does not serve the run's version, or that its code for that version does not
+	// fit the journal. That cannot change while the process lives.
 	ErrOtherVersion = errors.New("the run waits for other code")
 )
 
 // ErrOtherInput leaves any event to a process whose type has the fields of its data. Its text is stored too.
 var ErrOtherInput = errors.New("waits for a program that knows the stored input")
 
-// TypeAwaited returns what does not fit and the cure, if the error in an event's row tells that the event waits for a
-// program with another type of its input or of its execution's state. Otherwise it returns "".
+// TypeAwaited returns the mismatch and its fix from the error in an event's row, if the event waits for a program with
+// another type for its input or its execution's state. Otherwise it returns "".
 func TypeAwaited(text string) string {
 	err, detail, _ := strings.Cut(lastReason(text), ": ")
 	if err == ErrOtherInput.Error() || err == statejson.ErrMismatch.Error() {
@@ -35,7 +35,7 @@ func WaitsForVersion(text string) bool {
 	return strings.HasPrefix(lastReason(text), ErrOtherVersion.Error())
 }
 
-// CodeAwaited returns what does not fit and the cure, if the error in an event's row tells that its run waits for other
+// CodeAwaited returns the mismatch and its fix from the error in an event's row, if the event's run waits for other
 // code. Otherwise it returns "".
 func CodeAwaited(text string) string {
 	err, detail, _ := strings.Cut(lastReason(text), ": ")
@@ -45,8 +45,8 @@ func CodeAwaited(text string) string {
 	return ""
 }
 
-// lastReason returns the line of a row's error that says why its event was left to others, or "" while a handler runs.
-// The error of an earlier attempt may stand above that line.
+// lastReason returns the line of a row's error that says why its event was left to other processes, or "" while a
+// handler runs. The error of an earlier attempt may precede that line.
 func lastReason(text string) string {
 	failure, note := inboxrow.SplitNote(text)
 	if note != "" {

@@ -12,16 +12,17 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// A missing field and an unknown key look like a renamed field. But JSON from another service may have both, and mean no
-// harm. So an event notes whether a Go struct has written its data, which then shows the fields of that struct.
+// A missing field together with an unknown key looks like a renamed field. But JSON from another service may have both
+// and be harmless. An event therefore records whether its data was encoded from a Go struct, in which case the data
+// shows the fields of that struct.
 
-// typedKey is that note, in the Meta of an event. Releases up to 0.12 did not write it.
+// typedKey is in the Meta of an event whose data was encoded from a Go struct. Releases up to 0.12 did not write it.
 const typedKey = "quorate_typed"
 
 // onlyTyped is the Meta of most events.
 var onlyTyped, _ = store.ParseObject(`{"` + typedKey + `":true}`)
 
-// MarkTyped notes that a Go struct has written an event's data.
+// MarkTyped records that an event's data was encoded from a Go struct.
 func MarkTyped(e *store.Event) {
 	if e.Meta == (store.Object{}) {
 		e.Meta = onlyTyped
@@ -30,7 +31,7 @@ func MarkTyped(e *store.Event) {
 	}
 }
 
-// IsTyped reports whether an event was marked so.
+// IsTyped reports whether [MarkTyped] was called for an event.
 func IsTyped(e *store.Event) bool { return e.Meta.Has(typedKey) }
 
 // HasFields reports whether a value is or holds a struct whose fields JSON writes.
@@ -54,7 +55,8 @@ func PackPayload(v any) (Payload, error) {
 	return Payload{data, HasFields(v)}, err
 }
 
-// NewPayload is PackPayload for a value that has to encode to an object. It takes a Payload as it is, and nil for {}.
+// NewPayload is [PackPayload] for a value that must encode to an object. A Payload is returned unchanged, and nil
+// becomes {}.
 func NewPayload(v any) (Payload, error) {
 	if p, isEncoded := v.(Payload); isEncoded || v == nil {
 		return p, nil
@@ -69,7 +71,7 @@ func NewPayload(v any) (Payload, error) {
 	return Payload{data, HasFields(v)}, nil
 }
 
-// PutInto makes the payload the data of an event that has its kind. The fleet's own data needs no note.
+// PutInto makes p the data of e, whose Kind must already be set. The fleet's own events are never marked as typed.
 func (p Payload) PutInto(e *store.Event) {
 	e.Data = p.Data
 	if p.IsTyped && !strings.HasPrefix(e.Kind, OwnPrefix) && !strings.HasPrefix(e.Kind, ChildPrefix) {
@@ -98,16 +100,17 @@ func KeepPayload(x *store.Execution, p Payload) {
 	}
 }
 
-// KeptPayload returns it.
+// KeptPayload returns the payload that [KeepPayload] has stored in x.
 func KeptPayload(x *store.Execution) Payload { return Payload{x.Context, x.History.Has(typedKey)} }
 
-// ErrIfAllLost reports whether a struct with fields has got none of those of an object, as after a renaming.
+// ErrIfAllLost returns an error if decoded is a struct with fields, and none of them matches a member of o. That
+// happens when the fields were renamed.
 func ErrIfAllLost(o store.Object, decoded any) error {
 	v := reflect.ValueOf(decoded)
 	for v.Kind() == reflect.Pointer {
 		v = v.Elem()
 	}
-	if v.Kind() != reflect.Struct || v.NumField() == 0 || !v.IsZero() { // as most of the time
+	if v.Kind() != reflect.Struct || v.NumField() == 0 || !v.IsZero() { // the common case
 		return nil
 	}
 	t, stored := jsontype.Of(v.Type()), o.Keys()

@@ -10,19 +10,19 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// Phase is where an execution stands in its life. It is not stored: it follows from the status and
-// History. Only the functions of this file lead from one phase to another.
+// Phase is the stage of an execution's life. It is not stored, but derived from the status and History. Only the
+// functions in this file move an execution from one phase to another.
 type Phase uint8
 
 // The phases.
 const (
 	Queued    Phase = iota // it has handled no event, and is stored only if somebody has suspended it
-	Running                // or of a status that only other services set
+	Running                // also for a status that only other services set
 	Suspended              // by an operator
 	Halted                 // by an event that was parked
 	Finished
 	Reusable // finished, and an event may start it afresh
-	Phases   // their number
+	Phases   // the number of phases
 )
 
 func (p Phase) String() string {
@@ -81,10 +81,10 @@ func Requeued(x *store.Execution) *store.Execution {
 // HasStarted reports whether a stored execution has handled an event.
 func HasStarted(x *store.Execution) bool { return x.Version > 0 && unstartedAt.Of(x) < x.Version }
 
-// IsPlaceholder reports whether an execution was made without a first event, and [Begin] has not followed.
+// IsPlaceholder reports whether x was stored without a first event, and [Begin] has not been called since.
 func IsPlaceholder(x *store.Execution) bool { return unstartedAt.In(x) }
 
-// KeepUnstarted prepares an execution for a commit that stores no handler's step.
+// KeepUnstarted prepares x for a commit that handles no event, so that [HasStarted] does not change.
 func KeepUnstarted(x *store.Execution) {
 	if !HasStarted(x) {
 		unstartedAt.Set(x, x.Version+1)
@@ -94,19 +94,20 @@ func KeepUnstarted(x *store.Execution) {
 // Begin prepares an execution for the commit that handles its first event.
 func Begin(x *store.Execution) { x.History.Delete(string(unstartedAt)) }
 
-// MarkNoState notes that an execution goes on or ends without its first event.
+// MarkNoState records that an execution continues or ends without its first event.
 func MarkNoState(x *store.Execution) { _ = x.History.Set(noState, true) }
 
-// HasNoState also looks at the state, since a release that does not know the mark leaves it.
+// HasNoState reports whether [MarkNoState] was called for x, and x still has no state. It checks the state too, because
+// earlier releases do not remove the mark.
 func HasNoState(x *store.Execution) bool { return x.Context.Raw() == "{}" && x.History.Has(noState) }
 
 // IsResumedEmpty reports whether an execution was halted by its first event, was resumed, and has no state yet.
 func IsResumedEmpty(x *store.Execution) bool { return x.Status == store.StatusRunning && HasNoState(x) }
 
-// TakeNoState is HasNoState for a handler, which gives the execution a state.
+// TakeNoState is [HasNoState], but also removes the mark. It is for a handler, which gives the execution a state.
 func TakeNoState(x *store.Execution) bool { return HasNoState(x) && x.History.Delete(noState) }
 
-// Suspend holds an execution for an operator, even if an event has halted it.
+// Suspend suspends x for an operator, even if an event has already halted it.
 func Suspend(x *store.Execution) {
 	x.Status = store.StatusSuspended
 	x.History.Delete(HaltedByKey)
@@ -116,7 +117,7 @@ func Suspend(x *store.Execution) {
 
 const haltPrefix = "an event was parked: "
 
-// Halt holds an execution until the event that is parked has been handled after all.
+// Halt suspends x until the parked event e has been handled.
 func Halt(x *store.Execution, e *store.InboxEntry, reason string) {
 	x.Status, x.Error = store.StatusSuspended, haltPrefix+reason
 	Adopt(x, e)
@@ -124,7 +125,7 @@ func Halt(x *store.Execution, e *store.InboxEntry, reason string) {
 	_ = x.History.Set(HaltedByKey, e.Event.ID)
 }
 
-// HaltReason returns what was given to [Halt], if an execution names a parked event.
+// HaltReason returns the reason that was given to [Halt], and whether x names a parked event.
 func HaltReason(x *store.Execution) (reason string, halted bool) {
 	return strings.TrimPrefix(x.Error, haltPrefix), facts.IsHalted(x.History)
 }
@@ -145,7 +146,7 @@ func EndSuspension(x *store.Execution) {
 func Resume(x *store.Execution) {
 	if !facts.IsHalted(x.History) {
 		KeepUnstarted(x)
-	} else if !HasStarted(x) { // it goes on without the parked event, even its first
+	} else if !HasStarted(x) { // it continues without the parked event, which was its first
 		MarkNoState(x)
 	}
 	if x.Status == store.StatusSuspended {
@@ -169,7 +170,7 @@ func End(x *store.Execution, status store.Status, outcome, reason string) {
 	x.Status, x.Outcome, x.Error, x.FinishedAt = status, errortext.Storable(outcome, maxOutcome), errortext.Storable(reason, errortext.MaxText), time.Now()
 }
 
-// Reopen takes the end of an execution back.
+// Reopen undoes [End].
 func Reopen(x *store.Execution) {
 	x.Status, x.Outcome, x.Error, x.FinishedAt = store.StatusRunning, "", "", time.Time{}
 	x.History.Delete(inboxrow.CancelledLate)
@@ -178,25 +179,25 @@ func Reopen(x *store.Execution) {
 // IsReusable reports whether an event may start an execution afresh once it has finished.
 func IsReusable(x *store.Execution) bool { return facts.IsReusable(x.History) }
 
-// IsReuseUnknown reports whether only its definition can tell that: it was terminated before its first step, and
-// no worker has marked it since.
+// IsReuseUnknown reports whether only the definition knows if x is reusable. That is so if x was terminated before its
+// first step, and no worker has marked it since.
 func IsReuseUnknown(x *store.Execution) bool {
 	terminated := x.Status == store.StatusCancelled && x.Outcome == Terminated
 	return terminated && WithdrawnUpTo.In(x) && !IsReusable(x)
 }
 
-// MarkReusable notes that it may.
+// MarkReusable records that an event may start x afresh once it has finished.
 func MarkReusable(x *store.Execution) {
 	if !IsReusable(x) {
 		_ = x.History.Set(reusable, true)
 	}
 }
 
-// runParkedBy is the id of the event that has parked a workflow's run. Unlike [HaltedByKey] it outlasts a
+// runParkedBy holds the id of the event that has parked a workflow's run. Unlike [HaltedByKey] it outlasts a
 // suspension, and marks a run that has no journal yet.
 const runParkedBy = inboxrow.RunParkedBy
 
-// ParkRun follows [Halt] for the run of a workflow.
+// ParkRun marks a workflow run as parked by e. Call it after [Halt].
 func ParkRun(x *store.Execution, e *store.InboxEntry) {
 	_ = x.History.Set(runParkedBy, e.Event.ID)
 	if x.ActivePath == "" { // before its first step, so that a filter by state finds it
@@ -219,7 +220,7 @@ func RunParkedBy(x *store.Execution) (id string) {
 // StatusQueued is what lists show of an execution in the phase [Queued]. It is never stored.
 const StatusQueued store.Status = "QUEUED"
 
-// StoredStatuses are all others.
+// StoredStatuses are all statuses except [StatusQueued].
 var StoredStatuses = []store.Status{
 	store.StatusPending, store.StatusRunning, store.StatusSuspended, store.StatusCancelling, store.StatusDone, store.StatusFailed, store.StatusCancelled,
 }
@@ -227,7 +228,7 @@ var StoredStatuses = []store.Status{
 // Cancelling is what operators see in place of a phase while a request to cancel waits.
 const Cancelling = "cancelling"
 
-// IsHalted tells from a summary whether an execution is in the phase [Halted].
+// IsHalted reports whether a listed execution is in the phase [Halted].
 func IsHalted(it *store.Summary) bool {
 	return it.Status == store.StatusSuspended && strings.HasPrefix(it.Error, haltPrefix)
 }

@@ -17,32 +17,32 @@ type StepState string
 // The states.
 const (
 	StepParked    StepState = "parked"
-	StepHung      StepState = "hung"     // it goes on after its timeout
+	StepHung      StepState = "hung"     // it is still running after its timeout
 	StepRetrying  StepState = "retrying" // it has failed, and waits for another attempt or makes one
 	StepRunning   StepState = "running"
 	StepReceiving StepState = "receiving"
-	StepAwaiting  StepState = "awaiting" // a child
+	StepAwaiting  StepState = "awaiting" // it waits for a child
 	StepSleeping  StepState = "sleeping"
 	StepSuspended StepState = "suspended"
 	StepFailed    StepState = "failed"
 )
 
-// StepStates are all of them, the most urgent first.
+// StepStates lists all states, the most urgent first.
 var StepStates = []StepState{StepParked, StepHung, StepRetrying, StepRunning, StepReceiving, StepAwaiting, StepSleeping, StepSuspended, StepFailed}
 
 // HoldsUp reports whether a run in this state has an error although it is running.
 func (s StepState) HoldsUp() bool { return s == StepHung || s == StepRetrying }
 
-// Position is where the run of a workflow stands. The zero value is unknown.
+// Position is the step that a workflow run has reached, and its state there. The zero value means unknown.
 //
-// It is stored in the execution's ActivePath, which lists have and each commit writes anyway, as in
-// "/charge;is=retrying;since=1767225600;failed=3;left=22;v=7". The version makes it void when a release that does
-// not know it moves the run. A run that is held up also has an Error, so the index of errors finds it.
+// It is stored in the execution's ActivePath, which lists include and each commit writes anyway, as in
+// "/charge;is=retrying;since=1767225600;failed=3;left=22;v=7". The version at its end invalidates it when a release
+// that ignores positions moves the run. A run that is held up also has an Error, so the index of errors finds it.
 type Position struct {
 	Step  string // empty between two steps
 	State StepState
 	Since time.Time
-	// Of a step that holds the run up: its failed attempts, those that are left, and the last error.
+	// These are set if the step holds the run up: its failed attempts, its remaining attempts and its last error.
 	Failed, Left int
 	Error        string
 }
@@ -54,30 +54,31 @@ const (
 	VersionMark = facts.VersionMark
 )
 
-// stepLength is how much of a step's name a position keeps.
+// stepLength is the maximum length of a step's name in a position.
 const stepLength = 100
 
-// IsAt reports whether a name is that of the step, whole or as it is shown.
+// IsAt reports whether step is the name of p's step, either in full or shortened as in a position.
 func (p Position) IsAt(step string) bool {
 	return step == p.Step || errortext.Storable(step, stepLength) == p.Step
 }
 
-// IsHoldUp tells the error of a run that is held up from one of the application's that begins alike.
+// IsHoldUp reports whether text is the error of a run that is held up, and not an application's error with the same
+// prefix.
 func IsHoldUp(text string) bool {
 	return strings.HasPrefix(text, HeldUp) && strings.Contains(text, ` at step "`)
 }
 
-// HeldUpIn returns how the errors of a workflow's runs begin while they are held up.
+// HeldUpIn returns the prefix of the errors that a workflow's runs have while they are held up.
 func HeldUpIn(definition string) string {
 	return HeldUp + errortext.Storable(definition, 60) + " at step "
 }
 
-// HeldUpAt returns what goes before the error of a step in that of its run.
+// HeldUpAt returns the text that precedes a step's error in the error of its run.
 func HeldUpAt(definition, step string) string {
 	return HeldUpIn(definition) + strconv.Quote(step) + ": "
 }
 
-// SetPosition notes the position for the next commit of a run.
+// SetPosition sets the position that the next commit of a run stores.
 func SetPosition(x *store.Execution, p Position) {
 	switch {
 	case x.Status == store.StatusFailed:
@@ -132,7 +133,7 @@ func PositionOf(it *store.Summary) (p Position) {
 		}
 	}
 	switch {
-	case IsHalted(it): // by a commit that is no turn's, as a suspension is
+	case IsHalted(it): // a halt, like a suspension, is committed outside of a turn
 		reason := strings.TrimPrefix(strings.TrimPrefix(it.Error, haltPrefix), "step "+strconv.Quote(step)+": ")
 		return Position{Step: step, State: StepParked, Since: it.MovedAt, Error: reason}
 	case it.Status == store.StatusSuspended:
@@ -151,10 +152,12 @@ func PositionIn(x *store.Execution) Position {
 	return PositionOf(&store.Summary{DefinitionID: x.DefinitionID, Status: x.Status, ActivePath: x.ActivePath, Error: x.Error, Version: x.Version})
 }
 
-// CausePrefixes begin the errors of executions that an event has halted or a step holds up, in order.
+// CausePrefixes are the prefixes of the errors of executions that an event has halted or a step holds up, in sorted
+// order.
 var CausePrefixes = []string{haltPrefix, HeldUp}
 
-// Causes returns what such an error quotes: that of the event, and that of the step. It is nil for other errors.
+// Causes returns the errors that are quoted in an error with one of the [CausePrefixes]: the event's error and the
+// step's error, where present. It returns nil for other errors.
 func Causes(text string) (causes []string) {
 	if reason, halted := strings.CutPrefix(text, haltPrefix); halted {
 		causes = append(causes, reason)
@@ -164,6 +167,6 @@ func Causes(text string) (causes []string) {
 	} else if !IsHoldUp(text) {
 		return nil
 	}
-	_, cause, _ := strings.Cut(text, `": `) // a long name may leave nothing of it in a list
+	_, cause, _ := strings.Cut(text, `": `) // a list truncates errors, so after a long name the cause may be empty
 	return append(causes, cause)
 }

@@ -17,7 +17,8 @@ const prefixKey = inboxrow.PrefixKey
 // maxImpliedPrefix leaves room for the rest of an id.
 const maxImpliedPrefix = 256
 
-// PrefixOfGenerated returns the prefix of the ids that are generated for the work at an id. stored is its [PrefixOf].
+// PrefixOfGenerated returns the prefix for the ids that the work at id generates. stored is the [PrefixOf] of that
+// work.
 func PrefixOfGenerated(id, stored string) string {
 	if stored != "" || strings.HasPrefix(id, PeriodicPrefix) {
 		return stored

@@ -5,7 +5,7 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// Priority is that of a send. The zero value is none, which leaves it to the definition.
+// Priority is the priority of a send. The zero value means none, so that the definition's priority applies.
 type Priority uint8
 
 // NewPriority returns the priority of a level, or none if there is no such level.
@@ -16,7 +16,7 @@ func NewPriority(level int) Priority {
 	return Priority(level + 1)
 }
 
-// Or returns its level, or another if it is none.
+// Or returns the level of p, or the given level if p is none.
 func (p Priority) Or(level int) int {
 	if p == 0 {
 		return level
@@ -24,7 +24,8 @@ func (p Priority) Or(level int) int {
 	return int(p) - 1
 }
 
-// PriorityOf returns that of an event. What another service has written and is no level counts as none.
+// PriorityOf returns the priority of an event. An invalid level, which another service may have written, counts as
+// none.
 func PriorityOf(e *store.Event) Priority {
 	if !e.Meta.Has(inboxrow.PriorityKey) {
 		return 0
@@ -41,15 +42,17 @@ func SetPriority(e *store.Event, p Priority) {
 	}
 }
 
-// newIDMeta is in the Meta of an event that nothing can go before, since its id was made for it and it is due at once.
+// newIDMeta is in the Meta of an event that no other event can precede, because its id was generated for it and it is
+// due at once.
 const newIDMeta = "quorate_new_id"
 
-// MarkNewID tells that of an event, if it has a priority by which it could pass others.
+// MarkNewID records that e's id was generated for it and that e is due at once. It does so only if e has a priority by
+// which it could overtake others.
 func MarkNewID(e *store.Event) {
 	if PriorityOf(e).Or(0) > 0 {
 		_ = e.Meta.Set(newIDMeta, true)
 	}
 }
 
-// HasNewID reports whether an event has that mark.
+// HasNewID reports whether [MarkNewID] has marked an event.
 func HasNewID(e *store.Event) bool { return get[bool](e.Meta, newIDMeta) }

@@ -6,7 +6,7 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// An event is put off if it is for the next run of an id whose cancelled run has not ended.
+// An event is deferred if it is for the next run of an id whose cancelled run has not ended.
 
 const (
 	putOffMeta   = "quorate_put_off"
@@ -14,35 +14,37 @@ const (
 	nextRunWaits = "quorate_next_run_waits" // in the History of the cancelled run
 )
 
-// MarkNextRunWaits notes in a run that events are put off until its end.
+// MarkNextRunWaits records in a run that events are deferred until its end.
 func MarkNextRunWaits(x *store.Execution) { _ = x.History.Set(nextRunWaits, true) }
 
 // NextRunWaits reports whether [MarkNextRunWaits] was called for a run.
 func NextRunWaits(x *store.Execution) bool { return x.History.Has(nextRunWaits) }
 
-// PutOff returns what puts an event back into the inbox, due at a time. It stays the same event to a request to cancel.
+// PutOff returns the send that puts e back into the inbox, due at until. A request to cancel still treats it as the
+// same event.
 func PutOff(e store.InboxEntry, until time.Time) store.Send {
 	_ = e.Event.Meta.Set(putOffMeta, true)
 	return sendAgain(e, until)
 }
 
-// IsPutOff reports whether an event is from [PutOff].
+// IsPutOff reports whether an event was sent by [PutOff].
 func IsPutOff(e *store.Event) bool { return e.Meta.Has(putOffMeta) }
 
-// Release undoes [PutOff], and gives the event a place in the inbox by a time that has passed.
+// Release undoes [PutOff]. It returns the send that puts e back into the inbox at the place of the past time at.
 func Release(e store.InboxEntry, at time.Time) store.Send {
 	e.Event.Meta.Delete(putOffMeta)
 	return sendAgain(e, at)
 }
 
-// sendAgain keeps the first number and the first due time of an event.
+// sendAgain returns a send of e that is due at the given time, and preserves e's first sequence number and first due
+// time.
 func sendAgain(e store.InboxEntry, at time.Time) store.Send {
 	KeepSeq(&e)
 	_ = e.Event.Meta.Set(firstDueMeta, FirstDue(&e).UnixMilli())
 	return store.Send{DefinitionID: e.DefinitionID, ExecutionID: e.ExecutionID, Event: e.Event, At: at}
 }
 
-// FirstDue returns the time by which an event that has fallen due got its first place in the inbox.
+// FirstDue returns the time that determined the first place in the inbox of an event that is now due.
 func FirstDue(e *store.InboxEntry) time.Time {
 	if e.Event.Meta.Has(firstDueMeta) {
 		return time.UnixMilli(get[int64](e.Event.Meta, firstDueMeta))

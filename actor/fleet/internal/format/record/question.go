@@ -12,14 +12,15 @@ const (
 	heldMeta     = "quorate_held_until" // in milliseconds since 1970
 )
 
-// MarkQuestion keeps a workflow that has not declared an event's kind from taking it for a message.
+// MarkQuestion marks a call as a question, so that a workflow that has not declared its kind does not treat it as a
+// message.
 func MarkQuestion(e *store.Event) { _ = e.Meta.Set(questionMeta, true) }
 
-// IsQuestion reports whether an event was marked so.
+// IsQuestion reports whether [MarkQuestion] was called for an event.
 func IsQuestion(e *store.Event) bool { return e.Meta.Has(questionMeta) }
 
-// Hold returns what puts a question back into the inbox, due at a time. It is the same event to its caller, and to a
-// request to cancel.
+// Hold returns the send that puts a question back into the inbox, due at until. Its caller and a request to cancel
+// still treat it as the same event.
 func Hold(e store.InboxEntry, until time.Time) store.Send {
 	MarkQuestion(&e.Event)
 	_ = e.Event.Meta.Set(heldMeta, until.UnixMilli())
@@ -34,7 +35,7 @@ func HeldUntil(e *store.Event) time.Time {
 	return time.UnixMilli(get[int64](e.Meta, heldMeta))
 }
 
-// HasKey reports whether a reply to an event is kept for repetitions of the call.
+// HasKey reports whether a call has a key, so that its reply is stored for repetitions of the call.
 func HasKey(call *store.Event) bool {
 	_, byRun := CallingRunOf(call)
 	return get[string](call.Meta, callMeta) == onceCall && !byRun

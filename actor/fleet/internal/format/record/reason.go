@@ -6,15 +6,15 @@ import (
 	"strings"
 )
 
-// The row of an event has no column for why it was parked. It has only the text of an error, which every release
-// writes and reads. So the texts of these errors are a stored format: they must never change, and whoever wraps one
-// has to let the text begin with it.
+// The row of an event has no column for why it was parked. It has only the text of an error, which every release writes
+// and reads. The texts of these errors are therefore a stored format: they must never change, and an error that wraps
+// one must begin with its text.
 var (
 	// ErrStray is fleet.ErrStray.
 	ErrStray = errors.New("the execution has finished or was never there")
 	// ErrFirstParked parks an event behind the one that would create its execution.
 	ErrFirstParked = errors.New("the event that creates the execution is parked: replay that one first, or both together")
-	// ErrRefused parks an event of a workflow, and lets the run go on.
+	// ErrRefused parks an event of a workflow, and lets the run continue.
 	ErrRefused = errors.New("the workflow does not accept the event")
 	// ErrNoRoom is the refusal of a message that does not fit into the journal.
 	ErrNoRoom = fmt.Errorf("%w: the journal has no room for it", ErrRefused)
@@ -27,12 +27,12 @@ var (
 // Reason is why the fleet has parked an event, or left it to other processes.
 type Reason uint8
 
-// The reasons. All but the first stand for the error of the same name.
+// The reasons. Each except the first represents the error of the same name.
 const (
 	OtherReason Reason = iota // the event has no error, or one that the fleet does not act on
 	Stray
 	FirstParked
-	Refused // for another reason than the next two
+	Refused // for any reason other than NoRoom and NotStarted
 	NoRoom
 	NotStarted
 	Unhandled

@@ -15,7 +15,7 @@ import (
 // rerunMeta is in the Meta of a rerun's start. Its value is the [Job.Fingerprint] of the original.
 const rerunMeta = "quorate_rerun_of"
 
-// metaForRerun returns the part of a start's Meta that a done or cancelled job keeps together with its input.
+// metaForRerun returns the part of a start's Meta that a done or cancelled job stores together with its input.
 func metaForRerun(meta store.Object) (kept store.Object) {
 	if meta == (store.Object{}) || meta == onlyTyped {
 		return meta
@@ -27,13 +27,13 @@ func metaForRerun(meta store.Object) (kept store.Object) {
 		if meta.Len() == 1 { // This common case needs no copy.
 			return meta
 		}
-		_ = kept.Set(key, get[json.RawMessage](meta, key)) // It has come from an object.
+		_ = kept.Set(key, get[json.RawMessage](meta, key)) // The value comes from a valid object.
 	}
 	return kept
 }
 
-// Fingerprint identifies a finished job at an id, also after it has moved into the id's history. It has the form of a generated
-// id with the time at which the job was sent. The job must have kept its input.
+// Fingerprint identifies a finished job at an id, even after it has moved into the id's history. It has the form of a
+// generated id with the time at which the job was sent. j.Input must not be nil.
 func (j Job) Fingerprint(id string) string {
 	const timeBits = 1<<48 - 1
 	sum := sha256.Sum256(fmt.Appendf(nil, "%q %q %q %d %d %s", id, j.Key, j.RerunOf(), j.Began, j.Took, j.Input.Raw()))

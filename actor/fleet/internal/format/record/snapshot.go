@@ -9,10 +9,10 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// Two things cover an execution's events up to a sequence number: a cancellation withdraws them, and the end of a run
-// counts the starts among them as having joined that run. On PostgreSQL an event with a lower number may still be in
-// an open transaction at that moment. Such an event is accepted later, so it must not be covered. A snapshot is
-// therefore stored beside the number, and compared with the event's transaction. See stamp.go in package plan.
+// Two things cover an execution's events up to a sequence number: a cancellation cancels them, and the end of a run
+// counts the starts among them as having joined that run. On PostgreSQL an event with a lower number may still be in an
+// open transaction at that moment. Such an event is accepted later, so it must not be covered. A snapshot is therefore
+// stored with the number, and compared with the event's transaction. See stamp.go in package plan.
 
 // These keys of History each hold a cutoff.
 const (
@@ -20,11 +20,11 @@ const (
 	joinedSnapshot    = "joined_snapshot"
 )
 
-// Snapshot tells which transactions had ended at some moment. It is empty where that is not known, or of no use.
+// Snapshot records which transactions had ended at some moment. It is empty if that is unknown or not needed.
 type Snapshot string
 
-// cutoff is the snapshot that goes with a sequence number. Earlier releases changed the number without knowing of
-// the snapshot, so the cutoff repeats the number, and counts only while the two agree.
+// cutoff is the snapshot that belongs to a sequence number. Earlier releases change the number and ignore the snapshot,
+// so the cutoff repeats the number, and is valid only while the two agree.
 type cutoff struct {
 	UpTo     int64    `json:"up_to"`
 	Snapshot Snapshot `json:"snapshot"`
@@ -72,27 +72,28 @@ func (s Snapshot) Misses(e *store.Event) bool {
 	return id >= firstUnseen || slices.Contains(open, transaction)
 }
 
-// SpareUncommitted excepts from a withdrawal the events that a snapshot misses. Call it after [Withdraw], whose number
-// it reads.
+// SpareUncommitted stores the snapshot of a cancellation, so that the events which the snapshot misses are not
+// cancelled. Call it after [Withdraw], whose number it reads.
 func SpareUncommitted(x *store.Execution, s Snapshot) {
 	setCutoff(x, withdrawnSnapshot, cutoff{WithdrawnUpTo.Of(x), s})
 }
 
-// WithdrawnAt returns the snapshot of the cancellation that has withdrawn an execution's events.
+// WithdrawnAt returns the snapshot of the cancellation that has cancelled x's events, or "".
 func WithdrawnAt(x *store.Execution) Snapshot {
 	return snapshotFor(x, withdrawnSnapshot, WithdrawnUpTo.Of(x))
 }
 
-// SetJoinedAt notes the snapshot at the end of a run that the starts up to a number have joined.
+// SetJoinedAt records the snapshot at the end of a run that the starts up to a number have joined.
 func SetJoinedAt(run *store.Execution, upTo int64, s Snapshot) {
 	setCutoff(run, joinedSnapshot, cutoff{upTo, s})
 }
 
-// JoinedAt returns the snapshot that [SetJoinedAt] has noted for the same number, or "".
+// JoinedAt returns the snapshot that [SetJoinedAt] has recorded for the same number, or "".
 func JoinedAt(run *store.Execution, upTo int64) Snapshot {
 	return snapshotFor(run, joinedSnapshot, upTo)
 }
 
+// setCutoff stores c under key, or removes the key if c has no snapshot.
 func setCutoff(x *store.Execution, key string, c cutoff) {
 	if c.Snapshot == "" {
 		x.History.Delete(key)
@@ -101,6 +102,7 @@ func setCutoff(x *store.Execution, key string, c cutoff) {
 	_ = x.History.Set(key, c)
 }
 
+// snapshotFor returns the snapshot under key if it belongs to the number upTo, and "" otherwise.
 func snapshotFor(x *store.Execution, key string, upTo int64) Snapshot {
 	c := get[cutoff](x.History, key)
 	if c.UpTo != upTo {

@@ -6,16 +6,16 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// A call with a key gets the same reply for a day. The failure of a run is no lasting reply, since an operator may mend
-// or restart the run. So a failed run remembers the calls with a key that it has told.
+// A call with a key gets the same reply for a day. But the failure of a run is not final, since an operator may mend or
+// restart the run. A failed run therefore records the calls with a key to which it has replied.
 
 const (
-	told    = "quorate_told" // in History: such calls, with the expiry of their replies in milliseconds since 1970
+	told    = "quorate_told" // in History: those calls, with the expiry of their replies in milliseconds since 1970
 	maxTold = 1000
 )
 
-// RememberFailureReplies remembers the replies that tell of a run's failure, and reports whether any is new. It leaves
-// out those that expire too soon to be of a call with a key.
+// RememberFailureReplies records the replies that report a run's failure, and reports whether it has recorded any. It
+// omits replies that expire too soon to belong to a call with a key.
 func RememberFailureReplies(x *store.Execution, replies []store.Reply) (noted bool) {
 	if x.Status != store.StatusFailed || x.ParentID != "" || !IsRun(x) {
 		return false
@@ -32,7 +32,7 @@ func RememberFailureReplies(x *store.Execution, replies []store.Reply) (noted bo
 	return noted
 }
 
-// Told returns the expiries of those replies, by the ids of their calls.
+// Told returns the expiries of the replies that [RememberFailureReplies] has recorded, by call id.
 func Told(x *store.Execution) map[string]int64 {
 	all := get[map[string]int64](x.History, told)
 	if all == nil {
@@ -41,7 +41,7 @@ func Told(x *store.Execution) map[string]int64 {
 	return all
 }
 
-// AwaitAgain lets the calls that were told wait for the next end of a run.
+// AwaitAgain makes the calls from [Told] wait for the next end of the run.
 func AwaitAgain(x *store.Execution, calls map[string]int64) error {
 	x.History.Delete(told)
 	if len(calls) == 0 {
@@ -52,7 +52,7 @@ func AwaitAgain(x *store.Execution, calls map[string]int64) error {
 		all = make(Callers)
 	}
 	for id, expires := range calls {
-		all[CallerPrefix+id] = expires + 1 // the next reply is another row, even in the commit that removes the last
+		all[CallerPrefix+id] = expires + 1 // the next reply must be another row, even in the commit that removes this one
 	}
 	return SetCallers(x, all)
 }

@@ -2,9 +2,9 @@ package record
 
 import "github.com/quorate/quorate/store"
 
-// A run that is about to compensate withdraws its calls. Each withdrawal is a request to cancel, so that it goes before
-// the callee's other events, needs no permit, and waits for a handler that runs in another process. It is signed with a
-// mark that no child has.
+// A run that is about to compensate withdraws its calls. Each withdrawal is a request to cancel, so that it precedes
+// the callee's other events, needs no permit, and waits for a handler that runs in another process. It carries a token
+// that no child has, so it does not cancel the execution.
 
 const (
 	withdrawsMeta = "quorate_withdraws" // in the Meta of a withdrawal: the id of the call
@@ -33,7 +33,7 @@ func AsCancelRequest(withdrawal *store.InboxEntry) *store.InboxEntry {
 	return &request
 }
 
-// NoteStart keeps track of whether a run exists for the sake of one call. begun tells that it has had a turn.
+// NoteStart tracks whether a run exists only for the sake of one call. begun is true if the run has had a turn.
 func NoteStart(x *store.Execution, start *store.Event, begun bool) {
 	_, byRun := CallingRunOf(start)
 	switch {
@@ -44,7 +44,7 @@ func NoteStart(x *store.Execution, start *store.Event, begun bool) {
 	}
 }
 
-// ServesOnly reports whether a run was begun by this call of another run, and nobody else has started it since.
+// ServesOnly reports whether a run was begun by this call from another run, and nobody else has started it since.
 func ServesOnly(x *store.Execution, callID string) bool {
 	return callID != "" && get[string](x.History, onlyCall) == callID && len(get[Callers](x.History, callers)) <= 1
 }

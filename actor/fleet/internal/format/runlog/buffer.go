@@ -13,8 +13,8 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// The buffer is an object in the execution that holds entries by place. Each counts in place of its row,
-// which is older or not written yet.
+// The buffer is an object in the execution that holds entries by index. A buffered entry overrides its row, which is
+// older or not written yet.
 
 // maxBuffer is the size in bytes beyond which rewriting the buffer costs more than writing rows. It is
 // also too small for a value that would be nested too deep there.
@@ -23,8 +23,8 @@ const maxBuffer = 1 << 10
 // bufferLimit leaves most of a small MaxState to the rest of the execution.
 func bufferLimit(s *store.Store) int { return min(maxBuffer, hidden.Of(s).MaxState()/16) }
 
-// addToBuffer keeps entries in the execution, which every commit writes anyway. If they do not fit, it
-// empties the buffer and returns everything as rows.
+// addToBuffer stores the changed entries in the execution, which every commit writes anyway. If they do not fit, it
+// empties the buffer and returns all of its entries as rows.
 func addToBuffer(x *store.Execution, changed []*Entry, limit int) ([]plan.JournalRow, error) {
 	rows, err := appendBuffered(make([]plan.JournalRow, 0, 16), x)
 	if err != nil || len(changed) == 0 {
@@ -54,6 +54,7 @@ func addToBuffer(x *store.Execution, changed []*Entry, limit int) ([]plan.Journa
 	return nil, record.SetRunBuffer(x, append(text, '}'))
 }
 
+// appendBuffered appends the entries in x's buffer to rows.
 func appendBuffered(rows []plan.JournalRow, x *store.Execution) ([]plan.JournalRow, error) {
 	broken := func(why any) error {
 		return &store.InvalidDataError{ID: x.ID, Reason: fmt.Sprint("the buffer of the journal: ", why)}

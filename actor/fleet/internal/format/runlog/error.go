@@ -19,10 +19,10 @@ type Error struct {
 	Text string `json:"text"`
 	// Causes are the texts of the errors that it wrapped.
 	Causes []string `json:"causes,omitempty"`
-	// Typed are those of them that can be made again, the outermost first.
+	// Typed are the wrapped errors that can be rebuilt with their types, the outermost first.
 	Typed []Typed `json:"typed,omitempty"`
 
-	original error `json:"-"` // until the process forgets it
+	original error `json:"-"` // nil once the error has been read from the database
 }
 
 const (
@@ -31,7 +31,7 @@ const (
 	maxCauses = 32
 )
 
-// NewError returns what is stored of err.
+// NewError returns the stored form of err.
 func NewError(err error) *Error {
 	e := &Error{Text: errortext.Shorten(storable(err.Error()), maxText-len("…")), original: err}
 	e.collect(err)
@@ -44,7 +44,7 @@ func NewError(err error) *Error {
 	return e
 }
 
-// collect adds the innermost causes first, since those are the sentinels.
+// collect adds the texts of err and its causes. The innermost causes come first, since they are the sentinels.
 func (e *Error) collect(err error) {
 	switch err := err.(type) {
 	case nil:
@@ -75,8 +75,8 @@ func (e *Error) has(text string) bool {
 
 func (e *Error) Error() string { return e.Text }
 
-// Is matches by text, which is all that another process can know of an error. What became of a write
-// inside a run says nothing about the call that awaits the run, so outcomes never match.
+// Is matches by text, which is all that another process can know of an error. The outcome of a write inside a run says
+// nothing about the call that awaits the run, so the errors in outcomes never match.
 func (e *Error) Is(target error) bool {
 	text, ok := textOf(target)
 	if slices.Contains(outcomes, target) {
@@ -85,7 +85,8 @@ func (e *Error) Is(target error) bool {
 	return ok && e.has(text) || e.isByMethod(target)
 }
 
-// textOf reports false for a target without a text, such as &MyError{} for an Is method that goes by the type.
+// textOf returns the text of target, and false if its Error method panics. That can happen with a target such as
+// &MyError{}, for an Is method that compares only types.
 func textOf(target error) (text string, ok bool) {
 	defer func() { _ = recover() }()
 	return target.Error(), true
@@ -93,10 +94,11 @@ func textOf(target error) (text string, ok bool) {
 
 var outcomes = []error{engine.ErrApplied, engine.ErrNotApplied, engine.ErrOutcomeUnknown}
 
-// commonSentinels are those that errors of the standard library match by an Is method.
+// commonSentinels are the sentinels that errors of the standard library match through an Is method.
 var commonSentinels = []error{fs.ErrNotExist, fs.ErrExist, fs.ErrPermission, errors.ErrUnsupported, context.Canceled, context.DeadlineExceeded}
 
-// Learn returns a copy of e that matches target, if only the error that e was made from does. Otherwise it returns nil.
+// Learn returns a copy of e that matches target, if the original error matches target and e does not. Otherwise it
+// returns nil.
 func (e *Error) Learn(target error) *Error {
 	text, ok := textOf(target)
 	if !ok || e.original == nil || slices.Contains(outcomes, target) {
@@ -111,6 +113,7 @@ func (e *Error) Learn(target error) *Error {
 	return &wiser
 }
 
+// cut makes text storable, and shortens it to limit bytes.
 func cut(text string, limit int) string {
 	if text = storable(text); len(text) > limit {
 		return strings.ToValidUTF8(text[:limit-3], "") + "..."

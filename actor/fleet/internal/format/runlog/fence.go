@@ -2,8 +2,8 @@ package runlog
 
 import "slices"
 
-// Releases 0.7 to 0.12 wrote two rows behind the input of a run with a version: the fence. They look like a marker and
-// a compensation, and mean nothing.
+// Releases 0.7 to 0.12 wrote two rows after the input of a run with a version. They are called the fence. They look
+// like a marker and a compensation, but have no effect.
 
 // The names of the fence. No application can use them, since its # would be doubled.
 const (
@@ -19,12 +19,13 @@ func (e *Entry) encodeFence() string {
 	return `{"name":"` + fenceUndo + `","kind":"undo","state":"done"}`
 }
 
-// isStoredFence reports whether an entry was decoded from such a row.
+// isStoredFence reports whether an entry was decoded from one of the fence's rows.
 func (e *Entry) isStoredFence() bool {
 	return e.Kind == Change && e.Name == fenceMarker || e.Kind == Undo && e.Name == fenceUndo
 }
 
-// WithoutFence turns a journal into what people see of it. It renumbers the entries, so they must not be written back.
+// WithoutFence removes the fence from a journal, for display. It renumbers the entries, so they must not be written
+// back.
 func WithoutFence(entries []*Entry) []*Entry {
 	entries = slices.DeleteFunc(entries, func(e *Entry) bool { return e.Kind == Fence })
 	for place, e := range entries {

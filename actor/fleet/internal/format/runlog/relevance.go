@@ -22,7 +22,7 @@ func (e *Entry) IsAwaited() bool {
 	return e.Open() && !e.IsUnusedUndo()
 }
 
-// ByRelevance returns a run's entries with those first that best explain where it stands.
+// ByRelevance returns a run's entries, sorted so that the first ones best explain the run's state.
 func (h *Header) ByRelevance(entries []*Entry) []*Entry {
 	failed := h.FailedStep(entries)
 	rank := func(e *Entry) int {
@@ -31,8 +31,8 @@ func (h *Header) ByRelevance(entries []*Entry) []*Entry {
 	return slices.SortedFunc(slices.Values(entries), func(a, b *Entry) int { return cmp.Or(rank(a)-rank(b), b.Place-a.Place) })
 }
 
-// FailedStep returns the step whose error the function has returned, or else the last that failed before
-// the run did. It is nil if there is none.
+// FailedStep returns the step whose error the function has returned, or else the last step that failed before the run
+// did. It returns nil if there is none.
 func (h *Header) FailedStep(entries []*Entry) (last *Entry) {
 	for _, e := range entries {
 		isFailedStep := e.State == Failed && e.Kind != Message && !e.Withdrawn

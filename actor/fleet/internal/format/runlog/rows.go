@@ -10,8 +10,8 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// Write adds a header and the entries that have changed to a commit. Unless needs is nil, the database
-// refuses the commit if that event has left the inbox.
+// Write adds a header and the changed entries to a commit. If needs is not nil, the database refuses the commit when
+// that event has left the inbox.
 func Write(s *store.Store, c *store.Commit, h Header, changed []*Entry, needs *store.InboxEntry) error {
 	if err := record.SetRunHeader(c.Execution, h); err != nil {
 		return err
@@ -28,8 +28,8 @@ func Write(s *store.Store, c *store.Commit, h Header, changed []*Entry, needs *s
 // pageRows is how many rows one request reads at most.
 const pageRows = 2000
 
-// Read returns the first n entries of a run: at most [Header.Entries]. Some may be newer than x. If one
-// is missing or broken, it returns those before it and a [*store.InvalidDataError].
+// Read returns the first n entries of a run, where n is at most [Header.Entries]. Some may be newer than x. If an entry
+// is missing or broken, Read returns the entries before it and a [*store.InvalidDataError].
 func Read(ctx context.Context, s *store.Store, x *store.Execution, n int) (entries []*Entry, err error) {
 	buffer, err := appendBuffered(nil, x)
 	if err != nil {

@@ -1,7 +1,7 @@
-// Package runlog is the stored format of journals: a header in the execution's History, and one row of
-// quorate_journal for each entry. Commits of the execution write both, so they always agree.
-// The latest entries are buffered beside the header, since a row for each step would cost its commit another
-// page. So a short journal has no rows. A trigger deletes the rows with their execution.
+// Package runlog is the stored format of journals: a header in the execution's History, and one row of quorate_journal
+// for each entry. Commits of the execution write both, so they always agree. The latest entries are buffered next to
+// the header, since a row for each step would cost its commit another page. A short journal therefore has no rows. A
+// trigger deletes the rows with their execution.
 //
 // Times are microseconds since 1970. The format of idempotency keys is here too, and must never change.
 package runlog
@@ -26,70 +26,71 @@ type Header struct {
 	// Start is the id of the event that began the run. After the run has continued as new, it is the previous
 	// [KeyPrefix] without the slash.
 	Start string `json:"start"`
-	// Entries is the length of its journal. Rows beyond it are left from an earlier run with the same id.
+	// Entries is the length of the journal. Rows beyond it are left from an earlier run with the same id.
 	Entries int `json:"entries"`
-	// Wake is when its timer is due, or 0.
+	// Wake is when the run's timer is due, or 0.
 	Wake int64 `json:"wake,omitempty"`
 	// Stamp identifies the commit after which a process kept the run in memory.
 	Stamp string `json:"stamp,omitempty"`
-	// Awaits are the ids of children, if its function cannot go on before one of them has ended.
+	// Awaits are the ids of children, if the function cannot continue until one of them has ended.
 	Awaits []string `json:"awaits,omitempty"`
-	// Mail tells how it stands with messages.
+	// Mail says whether the run has messages.
 	Mail Mail `json:"mail,omitempty"`
-	// JoinedUpTo is the highest number in the inbox when it ended. Starts up to there begin no other run.
+	// JoinedUpTo is the highest sequence number in the inbox when the run ended. Starts up to that number begin no new
+	// run.
 	JoinedUpTo int64 `json:"joined_up_to,omitempty"`
-	// Cancelled tells that it has got a request to cancel.
+	// Cancelled is true if the run has received a request to cancel.
 	Cancelled bool `json:"cancelled,omitempty"`
-	// Failure is what its function returned. From then on the run only compensates.
+	// Failure is the error that the function returned. From then on the run only compensates.
 	Failure *Error `json:"failure,omitempty"`
 	// RetryFrom names the step from which a [record.RetryKind] event resumes the run after it has failed.
 	// It is empty where that would be unsound: something was undone, or has acted on the failure.
 	RetryFrom string `json:"retry_from,omitempty"`
-	// RetryWithParent takes the place of RetryFrom in a child, which may go on only if its parent can.
+	// RetryWithParent replaces RetryFrom in a child, which may continue only if its parent can.
 	RetryWithParent string `json:"retry_with_parent,omitempty"`
-	// Reopens has the places of the entries with which a retry goes on after the run has failed by a child. It is empty where that
-	// would be unsound, as RetryFrom is. Releases up to 0.6 wrote neither this nor RetryWithParent.
+	// Reopens has the indexes of the entries from which a retry continues after a child has made the run fail. Like
+	// RetryFrom, it is empty where that would be unsound. Releases up to 0.6 wrote neither this nor RetryWithParent.
 	Reopens []int `json:"reopens,omitempty"`
-	// Build identifies the program that has added all entries from the place BuildFrom on.
+	// Build identifies the program that has added all entries from the index BuildFrom on.
 	Build     string `json:"build,omitempty"`
 	BuildFrom int    `json:"build_from,omitempty"`
-	// OrderFrom is the place from which entries have [Entry.Skips] and [Entry.After]. Release 0.3 wrote
-	// neither those nor this.
+	// OrderFrom is the index from which entries have [Entry.Skips] and [Entry.After]. Release 0.3 wrote none of these
+	// three fields.
 	OrderFrom int `json:"order_from,omitempty"`
-	// Labels stand for those that its function has set, by name, so that a replay does not write them again.
+	// Labels represent the labels that the function has set, by name, so that a replay does not write them again.
 	Labels map[string]string `json:"labels,omitempty"`
-	// Holding is the id of a message or question that the run has taken in, and whose turn has not ended. It outlasts
-	// the journal, which tells the same until the run continues as new.
+	// Holding is the id of a message or question that the run has accepted, and whose turn has not ended. The journal
+	// has the same information, but only until the run continues as new.
 	Holding string `json:"holding,omitempty"`
-	// HeldUntil is when the calls are due that wait for the run, or 0.
+	// HeldUntil is when the deferred calls that wait for the run are due, or 0.
 	HeldUntil int64 `json:"held_until,omitempty"`
-	// Looked is when it last looked for the replies to its calls.
+	// Looked is when the run last polled for the replies to its calls.
 	Looked int64 `json:"looked,omitempty"`
-	// Closed is when it was cancelled or failed, if it then had children or calls to wait for.
+	// Closed is when the run was cancelled or failed, if it then had children or calls to wait for.
 	Closed int64 `json:"closed,omitempty"`
-	// AwaitsCalls tells that it has withdrawn its calls then, and compensates only after their replies.
+	// AwaitsCalls is true if the run withdrew its calls when it closed, and compensates only after their replies.
 	AwaitsCalls bool `json:"awaits_calls,omitempty"`
-	// CancelledTwice tells that it was parked after a cancellation, and then got another.
+	// CancelledTwice is true if the run was parked after a cancellation, and then received another request to cancel.
 	CancelledTwice bool `json:"cancelled_twice,omitempty"`
-	// Omits are the effects that it leaves out once it is cancelled, since the database has refused some.
+	// Omits selects the effects that the run drops once it is cancelled, because the database has refused some.
 	Omits Effects `json:"omits,omitempty"`
-	// Dispensable is what Omits becomes if the commit with this header is refused. It is not stored.
+	// Dispensable is the value that Omits gets if the commit with this header is refused. It is not stored.
 	Dispensable Effects `json:"-"`
-	// LateBytes is the room that messages have taken in its journal since it failed.
+	// LateBytes is the room that messages have taken in the journal since the run failed.
 	LateBytes int `json:"late_bytes,omitempty"`
-	// LoggedUpTo is the place of the entry for which the function last paused, and LoggedAll tells that it has returned
-	// since. Both are set only if the function uses flow.Run.Logger.
+	// LoggedUpTo is the index of the entry for which the function last paused, and LoggedAll is true if the function
+	// has returned since. Both are set only if the function uses flow.Run.Logger.
 	LoggedUpTo int  `json:"logged_up_to,omitempty"`
 	LoggedAll  bool `json:"logged_all,omitempty"`
-	// Version is that of flow.WithVersion, or 0. It is stored beside the header.
+	// Version is the version from flow.WithVersion, or 0. It is stored under a key of its own.
 	Version int `json:"-"`
-	// IsLenient tells that a release up to 0.12 has begun the journal without a version, so that a replay may skip entries.
+	// IsLenient is true if a release up to 0.12 has begun the journal without a version, so that a replay may skip entries.
 	IsLenient bool `json:"-"`
-	// Position is written beside the header, and not read back.
+	// Position is stored in the execution's ActivePath, and is not read back.
 	Position record.Position `json:"-"`
 }
 
-// ForgetFailure lets a failed run go on.
+// ForgetFailure clears the failure, so that a failed run can continue.
 func (h *Header) ForgetFailure() {
 	h.Failure, h.RetryFrom = nil, ""
 	h.Closed, h.AwaitsCalls, h.LateBytes = 0, false, 0
@@ -102,7 +103,7 @@ type Effects string
 // The selections.
 const (
 	NoEffects      Effects = ""
-	ForwardEffects Effects = "forward" // those that the function comes to before it hears of the cancellation
+	ForwardEffects Effects = "forward" // the effects that the function reaches before it sees the cancellation
 	AllEffects     Effects = "all"
 )
 
@@ -111,9 +112,9 @@ type Mail string
 
 // The states.
 const (
-	MailUnknown Mail = ""     // messages may be parked that came before its start
-	MailNone    Mail = "none" // it has none to receive or to report
-	MailKept    Mail = "kept" // its journal has some
+	MailUnknown Mail = ""     // messages that arrived before the run's start may be parked
+	MailNone    Mail = "none" // the run has no messages to receive or to report
+	MailKept    Mail = "kept" // the journal has messages
 )
 
 // HeaderOf returns the header of an execution, if that is a workflow's run.
@@ -135,7 +136,7 @@ func HeaderOf(x *store.Execution) (h Header, found bool, err error) {
 	return h, true, nil
 }
 
-// Kind is what an entry stands for.
+// Kind is the operation that an entry records.
 type Kind string
 
 // The kinds.
@@ -159,14 +160,14 @@ const (
 	Fence Kind = "fence"
 )
 
-// State is how an entry stands.
+// State is the progress of an entry.
 type State string
 
 // The states.
 const (
-	Waiting   State = "waiting" // an Undo that is never needed stays so
+	Waiting   State = "waiting" // an Undo that is never needed stays in this state
 	Running   State = "running"
-	Parked    State = "parked" // a replay of the run's parked event tries it afresh
+	Parked    State = "parked" // a replay of the run's parked event tries it again
 	Done      State = "done"
 	Failed    State = "failed"
 	Cancelled State = "cancelled"
@@ -186,45 +187,47 @@ type Entry struct {
 	Due int64 `json:"due,omitempty"`
 	// Clock is what flow.Run.Now returned after the function received this outcome, or 0.
 	Clock int64 `json:"clock,omitempty"`
-	// Order numbers messages and the ends of children as they were stored, from 1. Release 0.3 left it out.
+	// Order numbers messages and the ends of children as they were stored, from 1. Release 0.3 did not write it.
 	Order int `json:"order,omitempty"`
-	// Attempts counts those that have ended, and Forgiven those before an operator's last retry.
+	// Attempts counts the attempts that have ended. Forgiven counts the ones before an operator's last retry.
 	Attempts int `json:"attempts,omitempty"`
 	Forgiven int `json:"forgiven,omitempty"`
-	// Child is the id of a child that has started, or of what was called, and Definition that of the latter.
+	// Child is the id of a child that has started, or of a called execution. Definition is set only for the latter.
 	Child      string `json:"child,omitempty"`
 	Definition string `json:"definition,omitempty"`
 	// Event is the id of the event of a message, a call or an answer.
 	Event string `json:"event,omitempty"`
-	// Skips is the place of the latest entry that the function had not come to when it added this one, or 0.
+	// Skips is the index of the latest entry that the function had not reached when it added this one, or 0.
 	Skips int `json:"skips,omitempty"`
-	// After is the place of the entry that the function came to just before a marker. Missed tells that code
-	// without the marker has added entries since code with it last looked.
+	// After is the index of the entry that the function reached just before a marker. Missed is true if code without
+	// the marker has added entries since code with the marker last checked it.
 	After  int  `json:"after,omitempty"`
 	Missed bool `json:"missed,omitempty"`
-	// OtherWay has the unnumbered names of the steps that would have followed a marker with the other answer. Releases up to
-	// 0.5 left it out.
+	// OtherWay has the unnumbered names of the steps that would have followed a marker with the other answer. Releases
+	// up to 0.5 did not write it.
 	OtherWay []string `json:"other_way,omitempty"`
 	// Key ends a step's idempotency key, if its name does not.
 	Key string `json:"key,omitempty"`
-	// Digest stands for a child's name and input.
+	// Digest is a hash of a child's name and input.
 	Digest string `json:"digest,omitempty"`
-	// Fitted tells that a value from outside the run is typed, or had the fields of the type that first read it. Otherwise
-	// Declared has the paths of that type's fields. Release 0.4 dropped those, and set Fitted unless the value looked renamed.
+	// Fitted is true if a value from outside the run is typed, or had the fields of the type that first read it.
+	// Otherwise Declared has the paths of that type's fields. Release 0.4 dropped the paths, and set Fitted unless the
+	// value looked renamed.
 	Fitted   bool     `json:"fitted,omitempty"`
 	Declared []string `json:"declared,omitempty"`
-	// Final tells that an Undo also follows success.
+	// Final is true for an Undo that also runs after success.
 	Final bool `json:"final,omitempty"`
-	// Withdrawn tells that the function has cancelled it.
+	// Withdrawn is true if the function has cancelled the entry's future.
 	Withdrawn bool `json:"withdrawn,omitempty"`
-	// Settled tells of such a call that its reply has come since, or that its run has closed without withdrawing it.
+	// Settled is true for a call that the function has cancelled, if its reply has arrived since, or if the run has
+	// closed without withdrawing it.
 	Settled bool `json:"settled,omitempty"`
-	// IsCancelledChild tells of a child that has ended as cancelled. Its state is Failed, since Cancelled would tell the
-	// function that its own run is. Releases up to 0.5 left it out.
+	// IsCancelledChild is true for a child that has ended as cancelled. Its State is Failed, because Cancelled would
+	// mean to the function that its own run is cancelled. Releases up to 0.5 did not write it.
 	IsCancelledChild bool `json:"cancelled_child,omitempty"`
-	// Cursors are those of a step that has not succeeded, by name.
+	// Cursors are the cursors of a step that has not succeeded, by name.
 	Cursors map[string]json.RawMessage `json:"cursors,omitempty"`
-	// Error is the last one, even if a later attempt has succeeded.
+	// Error is the last error, even if a later attempt has succeeded.
 	Error *Error          `json:"error,omitempty"`
 	Value json.RawMessage `json:"value,omitempty"`
 }
@@ -242,7 +245,8 @@ func (e *Entry) IsUnanswered() bool {
 // KeySuffix returns what follows [KeyPrefix] in the idempotency key of a step.
 func (e *Entry) KeySuffix() string { return cmp.Or(e.Key, e.Name) }
 
-// encode returns the row. Each step is encoded twice, and package json would parse its value again.
+// encode returns the entry's row. It avoids package json, which would parse the value again, and each step is encoded
+// twice.
 func (e *Entry) encode() string {
 	if e.Kind == Fence {
 		return e.encodeFence()

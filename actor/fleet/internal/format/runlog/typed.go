@@ -17,16 +17,17 @@ import (
 type Typed struct {
 	Type  string          `json:"type"`
 	Value json.RawMessage `json:"value"`
-	// Wrapped are its fields of the type error, by name.
+	// Wrapped holds the error's fields of type error, by name.
 	Wrapped map[string]*Error `json:"wrapped,omitempty"`
 }
 
 const (
 	maxTyped      = 16
-	maxRepeated   = 4        // from then on, only the first of each type is kept
-	maxTypedBytes = 16 << 10 // of all values
+	maxRepeated   = 4        // beyond this many errors, only the first of each type is stored
+	maxTypedBytes = 16 << 10 // for all values together
 )
 
+// collectTyped adds err and its causes to e.Typed, the outermost first.
 func (e *Error) collectTyped(err error) {
 	if err == nil || len(e.Typed) >= maxTyped {
 		return
@@ -47,6 +48,7 @@ func (e *Error) collectTyped(err error) {
 	}
 }
 
+// addTyped adds t to e.Typed, unless that would exceed a limit.
 func (e *Error) addTyped(t Typed) {
 	bytes, most := len(t.Value), maxTyped
 	for _, kept := range e.Typed {
@@ -88,8 +90,9 @@ func errorFields(v reflect.Value) map[string]reflect.Value {
 	return fields
 }
 
+// newTyped returns the stored form of err, and false if err cannot be stored with its type.
 func newTyped(err error) (t Typed, ok bool) {
-	defer func() { _ = recover() }() // of the application's methods for JSON
+	defer func() { _ = recover() }() // the application's JSON methods may panic
 	v := reflect.Indirect(reflect.ValueOf(err))
 	if !v.IsValid() || slices.ContainsFunc(outcomes, func(outcome error) bool { return errors.Is(err, outcome) }) {
 		return t, false
@@ -109,7 +112,7 @@ func newTyped(err error) (t Typed, ok bool) {
 	return t, refused == nil
 }
 
-// rebuild returns the outermost cause of a type.
+// rebuild returns the outermost cause of the given type, decoded from Typed.
 func (e *Error) rebuild(of reflect.Type) (v reflect.Value, found bool) {
 	i := slices.IndexFunc(e.Typed, func(t Typed) bool { return t.Type == typeName(of) })
 	if i < 0 {
@@ -136,7 +139,7 @@ func (e *Error) Misfit(of reflect.Type) error {
 	return e.Typed[i].decode(reflect.New(of))
 }
 
-// decode sets what a pointer points to.
+// decode decodes t.Value into the variable that p points to.
 func (t Typed) decode(p reflect.Value) error {
 	if err := strictjson.Unmarshal(string(t.Value), p.Interface()); err != nil {
 		return fmt.Errorf("the value does not fit %s: %w", p.Type().Elem(), err)
@@ -154,12 +157,12 @@ func (e *Error) As(target any) bool {
 	return found
 }
 
-// HasLost reports whether [errors.As] finds a type only in the error that e was made from.
+// HasLost reports whether [errors.As] finds the given type in the original error, but not in e.
 func (e *Error) HasLost(of reflect.Type) bool {
 	return e.original != nil && !e.As(reflect.New(of).Interface()) && errors.As(e.original, reflect.New(of).Interface())
 }
 
-// isByMethod asks a cause of the target's own type.
+// isByMethod rebuilds a cause of the target's type, and reports whether its Is method matches the target.
 func (e *Error) isByMethod(target error) bool {
 	v, found := e.rebuild(reflect.TypeOf(target))
 	if !found {

@@ -2,19 +2,19 @@ package asked
 
 import "slices"
 
-// cursor is a name of Progress within one attempt. It covers what is asked for once the code has read it, since
-// nothing before that can depend on it. If the code stores it unread, it covers all.
+// cursor tracks one name of Progress within one attempt. It covers the requests that are made after the code has read
+// it, since no earlier request can depend on it. If the code stores it without reading it, it covers all requests.
 type cursor struct {
 	name     string
-	next     int      // the first entry that it has not looked at
-	waiting  []*entry // are of a Memo that ran when it last looked
+	next     int      // the index of the first entry that it has not examined
+	waiting  []*entry // the entries of a Memo that was still running when they were examined
 	unstored []Item
 	unread   bool // this attempt has stored it without reading it first
 	stored   bool // this attempt has stored it
 }
 
-// Recall notes that the code reads a name, and gives back what that keeps. It reports false, and gives back nothing,
-// if the attempt has used the name before.
+// Recall records that the code reads a cursor, and restores the items that were saved with it. If the attempt has used
+// the name before, it restores nothing and returns false.
 func (l *Ledger) Recall(name string, items []Item, in *Memo) (first bool) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -35,8 +35,8 @@ func (l *Ledger) Recall(name string, items []Item, in *Memo) (first bool) {
 	return true
 }
 
-// Cover returns what the next cursor of a name has to keep beyond the last. Call [Ledger.Stored] once it does.
-// The error is that of a request that has failed.
+// Cover returns the items that must be saved with the next cursor of a name, in addition to the ones already saved.
+// Call [Ledger.Stored] once they are. If one of the requests has failed, Cover returns its error.
 func (l *Ledger) Cover(name string, in *Memo) ([]Item, error) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -50,14 +50,14 @@ func (l *Ledger) Cover(name string, in *Memo) ([]Item, error) {
 	return slices.Clip(c.unstored), failureAmong(c.unstored)
 }
 
-// Stored notes that a cursor keeps what [Ledger.Cover] has last returned.
+// Stored records that the items which [Ledger.Cover] last returned for a name are saved.
 func (l *Ledger) Stored(name string) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	l.cursors[name].unstored = nil
 }
 
-// cover ends a page, and returns its requests.
+// cover ends a page of the cursor c, and returns the page's requests.
 func (l *Ledger) cover(c *cursor, by *goroutine, in *Memo) (covered []*entry) {
 	l.pages++
 	page := slices.Concat(c.waiting, l.entries[c.next:])

@@ -7,13 +7,14 @@ import (
 	"sync"
 )
 
-// The methods of a Step take no context, and the function of a Memo may use its handler's. So only the goroutine tells
-// for which checkpoint they work. It is looked up only once an attempt has used a checkpoint.
+// The methods of a Step take no context, and the function of a Memo may use its handler's context. So only the calling
+// goroutine shows to which checkpoint a request belongs. The goroutine is identified only once an attempt has used a
+// checkpoint.
 
-// goroutine is one that has called the ledger, or has started one that did.
+// goroutine describes a goroutine that has used the log, or has started one that did.
 type goroutine struct {
 	creator *goroutine      // nil if it is not known
-	memo    *Memo           // the innermost whose function it runs
+	memo    *Memo           // the innermost Memo whose function it runs
 	hadMemo bool            // it has called Memo
 	cursors map[string]bool // the names that it has read or stored
 }
@@ -39,8 +40,8 @@ func (t *tracking) goroutine(id string) *goroutine {
 	return t.goroutines[id]
 }
 
-// areStacksUnderstood tests the format of stack traces, which Go does not promise. With another format, a checkpoint
-// would silently keep the requests of other goroutines.
+// areStacksUnderstood tests the format of stack traces, which Go does not guarantee. With another format, a checkpoint
+// would silently save the requests of other goroutines.
 var areStacksUnderstood = sync.OnceValue(func() bool {
 	creator := make(chan string)
 	go func() { creator <- creatorID() }()
@@ -59,14 +60,14 @@ func creatorID() string {
 	return numberAfter(origin, " in goroutine ")
 }
 
-// numberAfter returns the digits behind the first marker in a stack trace.
+// numberAfter returns the digits after the first occurrence of marker in a stack trace.
 func numberAfter(stack []byte, marker string) string {
 	_, rest, _ := bytes.Cut(stack, []byte(marker))
 	digits := len(rest) - len(bytes.TrimLeft(rest, "0123456789"))
 	return string(rest[:digits])
 }
 
-// descendsFrom reports whether other has started g, or one of those that led to it. g may be nil.
+// descendsFrom reports whether other has started g, directly or indirectly. g may be nil.
 func (g *goroutine) descendsFrom(other *goroutine) bool {
 	for ; g != nil; g = g.creator {
 		if g.creator == other {
@@ -76,8 +77,8 @@ func (g *goroutine) descendsFrom(other *goroutine) bool {
 	return false
 }
 
-// hasOnlyOtherCursors reports whether g, or else the nearest of its creators that has any, works for other cursors
-// than this one. g may be nil.
+// hasOnlyOtherCursors reports whether g uses cursors, but not the named one. If g uses none, its nearest creator that
+// does decides. g may be nil.
 func (g *goroutine) hasOnlyOtherCursors(name string) bool {
 	for ; g != nil; g = g.creator {
 		if len(g.cursors) > 0 {

@@ -10,39 +10,39 @@ import (
 	"time"
 )
 
-// Ledger is the requests of one attempt: those that it has made, and those that checkpoints have given back.
-// The zero value is ready, and it is safe for concurrent use.
+// Ledger holds the requests of one attempt, both the ones that it has made and the ones restored from checkpoints. The
+// zero value is ready to use, and it is safe for concurrent use.
 //
-// Where a method takes a *Memo, that is the one of the caller's context, or nil.
+// A method's *Memo parameter is the Memo of the caller's context, or nil.
 type Ledger struct {
 	mu      sync.Mutex
-	entries []*entry // as they came
+	entries []*entry // in the order in which they were added
 	*tracking
 }
 
 type entry struct {
 	Item
 	by       *goroutine // nil before the first checkpoint
-	memo     *Memo      // in whose function it came, or nil
+	memo     *Memo      // the Memo in whose function it was added, or nil
 	restored bool
-	rank     int  // its place in the step
-	twinned  bool // a request of this attempt was taken for this child
+	rank     int  // its position among the step's requests
+	twinned  bool // a request of this attempt was treated as a duplicate of this child
 }
 
-// tracking is what a ledger needs once its attempt uses checkpoints.
+// tracking is the state that a log needs once its attempt uses checkpoints.
 type tracking struct {
 	attempt    int64
 	goroutines map[string]*goroutine
 	memos      map[string]*Memo
 	cursors    map[string]*cursor
 	pages      int
-	pastPages  int // those of earlier attempts
+	pastPages  int // the number of pages of earlier attempts
 	early      int // the number of entries before the first Recall
 	outermost  positions
-	openers    []string // the digests that [Ledger.Opened] has kept
+	openers    []string // the digests that [Ledger.Opened] has recorded
 
-	reserved map[string]bool // the ids of events that checkpoints keep
-	taken    map[string]bool // those of the events in the step
+	reserved map[string]bool // the ids of the events that are saved in checkpoints
+	taken    map[string]bool // the ids of the events in the step
 	children map[string]bool // the ids of the children in the step
 	restored map[identity]*entry
 	doubted  map[string][]*entry // restored children that the code may ask for again, by content
@@ -51,8 +51,9 @@ type tracking struct {
 	applied []*entry // in the step, in its order
 }
 
-// Track prepares for checkpoints. It comes once, before any of the methods for those. stored is all that the event's
-// checkpoints keep, whether or not this attempt reads them, and pastPages is how often its cursors have moved.
+// Track prepares the log for checkpoints. Call it once, before any method that concerns checkpoints. stored holds all
+// items in the event's checkpoints, whether or not this attempt reads them. pastPages is how often the event's cursors
+// have moved.
 func (l *Ledger) Track(stored []Item, pastPages int) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -72,14 +73,14 @@ func (l *Ledger) Track(stored []Item, pastPages int) {
 	}
 }
 
-// Attempt returns [Item.Attempt] of this one.
+// Attempt returns the [Item.Attempt] of the current attempt.
 func (l *Ledger) Attempt() int64 {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	return l.attempt
 }
 
-// Add notes a request that the code has made.
+// Add records a request that the code has made.
 func (l *Ledger) Add(r Request, in *Memo) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -97,7 +98,7 @@ func (l *Ledger) add(r Request, in *Memo) {
 	}
 }
 
-// apply notes that the step has a request.
+// apply records that a request is in the step.
 func (t *tracking) apply(e *entry) {
 	e.rank = len(t.applied)
 	t.applied = append(t.applied, e)
@@ -107,7 +108,7 @@ func (t *tracking) apply(e *entry) {
 	}
 }
 
-// IsReserved reports whether a checkpoint keeps an event with this id. l may be nil.
+// IsReserved reports whether an event with this id is saved in a checkpoint. l may be nil.
 func (l *Ledger) IsReserved(eventID string) bool {
 	if l == nil {
 		return false
@@ -117,7 +118,7 @@ func (l *Ledger) IsReserved(eventID string) bool {
 	return l.tracking != nil && l.reserved[eventID]
 }
 
-// Restore gives back what the result of a Memo keeps.
+// Restore restores the items that were saved with the result of a Memo.
 func (l *Ledger) Restore(items []Item, in *Memo) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -129,7 +130,7 @@ func (l *Ledger) Restore(items []Item, in *Memo) {
 func (l *Ledger) restore(items []Item, by *goroutine, in *Memo) {
 	var fresh []*entry
 	for _, item := range items {
-		// A second entry for the same item lets the checkpoints around this place keep it too.
+		// A second entry for the same item lets the enclosing checkpoints save it too.
 		e := &entry{Item: item, by: by, memo: in, restored: true}
 		l.entries = append(l.entries, e)
 		if first := l.restored[item.identity()]; first != nil {
@@ -151,8 +152,8 @@ func (l *Ledger) restore(items []Item, by *goroutine, in *Memo) {
 	}
 }
 
-// merge keeps the order of each list, and otherwise puts first what was asked for first. Code may read its cursors in
-// another order than it has stored them.
+// merge preserves the order of each list, and otherwise puts the earlier request first. Code may read its cursors in a
+// different order than it has stored them.
 func merge(a, b []*entry) []*entry {
 	var merged []*entry
 	for len(a) > 0 && len(b) > 0 {
@@ -181,7 +182,7 @@ func (t *tracking) inOrder(entries []*entry) []Item {
 	return items
 }
 
-// TakePending returns the requests that were given back since its last call, for the step to make.
+// TakePending returns the requests that were restored since its last call, for the step to make.
 //
 // Checkpoints do not change the step themselves, since any goroutine may use them while the handler uses its step.
 func (l *Ledger) TakePending() (requests []Request) {
@@ -202,7 +203,7 @@ func (l *Ledger) TakePending() (requests []Request) {
 	return requests
 }
 
-// renumberIfTaken gives an event another id if this attempt has used its own before it knew of any checkpoint.
+// renumberIfTaken gives a restored event another id if this attempt used the same id before it knew of any checkpoint.
 func (t *tracking) renumberIfTaken(e *entry) {
 	if e.Event.ID == "" || e.Kind == Child || !t.taken[e.Event.ID] {
 		return
@@ -211,15 +212,15 @@ func (t *tracking) renumberIfTaken(e *entry) {
 	e.Event.ID = hex.EncodeToString(sum[:16])
 }
 
-// MayHaveTwins reports whether [Ledger.Twin] is worth a call.
+// MayHaveTwins reports whether [Ledger.Twin] can find anything.
 func (l *Ledger) MayHaveTwins() bool {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	return l.tracking != nil && len(l.doubted) > 0
 }
 
-// Twin takes a request for a child for the repetition of one that was given back, if it may be that, and returns that
-// child's id. The code needs the id at once, so this cannot wait for [Ledger.Close], which corrects it.
+// Twin treats a request for a child as a repetition of a restored one, if it may be, and returns the restored child's
+// id. The code needs the id at once, so the decision cannot wait for [Ledger.Close], which corrects a wrong guess.
 func (l *Ledger) Twin(r Request, in *Memo) (id string, found bool) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -245,17 +246,18 @@ func (t *tracking) twinOf(r Request) *Request {
 	return new(first.Request)
 }
 
-// Account is what an attempt has asked for in the end.
+// Account is the final list of an attempt's requests.
 type Account struct {
-	// Requests take effect, in this order. If no checkpoint has given any back, only the statements are listed.
+	// Requests take effect, in this order. If no request was restored from a checkpoint, only the statements are
+	// listed.
 	Requests []*Request
-	// Repeated are in the step too, but only repeat one of an earlier attempt.
+	// Repeated are in the step too, but only repeat requests of an earlier attempt.
 	Repeated []*Request
-	// Doubted may repeat one of an earlier attempt too, and is among Requests all the same. It may be nil.
+	// Doubted is one of Requests that may nevertheless repeat a request of an earlier attempt, or nil.
 	Doubted *Request
 }
 
-// Close returns the account. The attempt has returned, and nothing is pending.
+// Close returns the summary. Call it after the attempt has returned, when no restored request is pending.
 func (l *Ledger) Close() Account {
 	l.mu.Lock()
 	defer l.mu.Unlock()

@@ -1,14 +1,14 @@
 package asked
 
-// Memo is the function of a Memo within one attempt.
+// Memo tracks the function of one fleet.Memo within one attempt.
 type Memo struct {
 	name   string
 	parent *Memo
 	from   int // the number of entries before its first call
 
-	// These are of its latest call.
+	// The remaining fields describe the function's latest call.
 	by        *goroutine
-	outer     *Memo // the one that its goroutine ran before
+	outer     *Memo // the Memo that the goroutine was running before
 	token     string
 	running   bool
 	hasCursor bool
@@ -27,7 +27,7 @@ func (g *goroutine) within(ofContext *Memo) *Memo {
 	return m
 }
 
-// isWithin reports whether m is outer, or was called by its function. Nil stands for the code outside of all.
+// isWithin reports whether m is outer, or was called by outer's function. Nil represents the code outside of any Memo.
 func (m *Memo) isWithin(outer *Memo) bool {
 	for ; m != nil; m = m.parent {
 		if m == outer {
@@ -37,7 +37,8 @@ func (m *Memo) isWithin(outer *Memo) bool {
 	return outer == nil
 }
 
-// runsBeside reports whether m, or one around it, still runs without other being within it. Both may be nil.
+// runsBeside reports whether m, or a Memo that encloses m, is still running and does not enclose other. Both may be
+// nil.
 func (m *Memo) runsBeside(other *Memo) bool {
 	for ; m != nil; m = m.parent {
 		if m.running && !other.isWithin(m) {
@@ -47,12 +48,13 @@ func (m *Memo) runsBeside(other *Memo) bool {
 	return false
 }
 
-// Enter notes that the calling goroutine begins the function of a Memo. token is for [Source]. [Ledger.Leave] has to follow.
+// Enter records that the calling goroutine begins the function of a Memo. token becomes [Source.Token]. [Ledger.Leave]
+// must follow.
 func (l *Ledger) Enter(name, token string, in *Memo) *Memo {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	g := l.caller()
-	// What a call that has failed has asked for stays in the step, so a later one of its name keeps that too.
+	// The requests of a failed call stay in the step, so a later call with the same name saves them too.
 	m := l.memos[name]
 	if m == nil {
 		m = &Memo{name: name, parent: g.within(in), from: len(l.entries)}
@@ -64,7 +66,7 @@ func (l *Ledger) Enter(name, token string, in *Memo) *Memo {
 	return m
 }
 
-// Leave notes that the function has ended. A second call does nothing.
+// Leave records that the function has ended. A second call does nothing.
 func (l *Ledger) Leave(m *Memo) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -78,7 +80,8 @@ func (m *Memo) leave() {
 	}
 }
 
-// Keep ends the function of a Memo, and returns what its result has to keep. The error is that of a request that has failed.
+// Keep ends the function of a Memo, and returns the items that must be saved with its result. If one of the requests
+// has failed, Keep returns its error.
 func (l *Ledger) Keep(m *Memo) ([]Item, error) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -99,7 +102,7 @@ func (l *Ledger) Keep(m *Memo) ([]Item, error) {
 		}
 		kept = append(kept, e)
 	}
-	// Code that has looked for the result may skip more than the function.
+	// Code that has checked for the result may skip more than the function.
 	if c := l.cursors[m.name]; c != nil {
 		kept = append(kept, l.cover(c, m.by, m.parent)...)
 		l.positionsIn(m.parent).forget(m.by, m.name)
@@ -108,7 +111,8 @@ func (l *Ledger) Keep(m *Memo) ([]Item, error) {
 	return items, failureAmong(items)
 }
 
-// mayHaveStarted reports whether the function may have started the goroutine of a request that was made without its context.
+// mayHaveStarted reports whether m's function may have started the goroutine that has made the request e without m's
+// context.
 func (m *Memo) mayHaveStarted(e *entry) bool {
 	if !e.by.descendsFrom(m.by) || e.memo.runsBeside(m) {
 		return false
@@ -117,6 +121,7 @@ func (m *Memo) mayHaveStarted(e *entry) bool {
 	return !hasOwnCheckpoints || e.Standing != Outside
 }
 
+// failureAmong returns the error of the first request that has failed, or nil.
 func failureAmong(items []Item) error {
 	for i := range items {
 		if items[i].Kind == Failed {

@@ -7,16 +7,17 @@ import (
 	"time"
 )
 
-// What code asks for between Recall and its first Progress is either for the first page, which a later attempt skips, or
-// comes before the loop, and is asked for again. No call tells which. The same goes for what other goroutines ask for.
-// So such requests are kept, and this file finds those that a later attempt has made again.
+// A request between Recall and the first Progress has one of two meanings. Either it belongs to the first page, which a
+// later attempt skips, or it precedes the loop, and a later attempt makes it again. The calls do not show which, nor do
+// they for the requests of other goroutines. Such requests are therefore saved, and this file finds the ones that a
+// later attempt has made again.
 
-// shape is what the requests of one line of code have in common.
+// shape returns a key that all requests from one line of code share.
 func (r *Request) shape() string {
 	return fmt.Sprintf("%s %q %q %q %q", r.Kind, r.SQL, r.Event.Definition, r.Event.Kind, r.Name)
 }
 
-// content is all that the code has said, but for times.
+// content returns a key of everything that the code has specified in the request, except times.
 func (r *Request) content() string {
 	execution := r.Event.Execution
 	if r.Kind == Child && !r.Chosen {
@@ -64,7 +65,7 @@ func haveSameTimes(a, b *Item) bool {
 	})
 }
 
-// page identifies the requests between two cursors. Those that none has covered have the number 0.
+// page identifies the requests between two cursors. Requests that no cursor has covered have the number 0.
 type page struct {
 	attempt int64
 	number  int
@@ -75,19 +76,20 @@ func (i *Item) page() page { return page{i.Attempt, i.Page} }
 // usage is what is known of the requests of one shape.
 type usage struct {
 	perPage map[page]int
-	// least is the fewest that a page has which is surely one of the loop, or 0 if no such page has any.
+	// least is the smallest count among the pages that certainly belong to the loop, or 0 if none of them has this
+	// shape.
 	least int
-	// recurs tells that one attempt has made the very same request twice. So equal ones prove little.
+	// recurs is true if one attempt has made an identical request twice. Equal requests then prove little.
 	recurs bool
 }
 
-// census sorts the requests of all attempts.
+// census groups the requests of all attempts by shape and by content.
 type census struct {
 	last   int64 // the attempt that has succeeded
 	items  []*Item
 	equals [][]*Item // by content, in the order of items
 	usages map[*Item]*usage
-	places map[*Item]int // within their pages
+	places map[*Item]int // each item's position within its page
 }
 
 func takeCensus(items []*Item, last int64) *census {
@@ -125,6 +127,7 @@ func takeCensus(items []*Item, last int64) *census {
 	return c
 }
 
+// shareAnAttempt reports whether two of the items come from the same attempt.
 func shareAnAttempt(items []*Item) bool {
 	seen := map[int64]bool{}
 	for _, item := range items {
@@ -157,7 +160,7 @@ func (c *census) repetitions() map[*Item]bool {
 	return repeated
 }
 
-// areOneRequest reports whether equal requests are one that several attempts have made.
+// areOneRequest reports whether equal requests are really one request that several attempts have made.
 func (c *census) areOneRequest(equals []*Item) bool {
 	first, u := equals[0], c.usages[equals[0]]
 	differsInTime := func(i *Item) bool { return !haveSameTimes(first, i) }
@@ -171,7 +174,7 @@ func (c *census) areOneRequest(equals []*Item) bool {
 		return false
 	case first.Chosen: // an id cannot have two children
 		return true
-	case !slices.ContainsFunc(equals, c.isOfLast): // what comes before the loop, each attempt asks for
+	case !slices.ContainsFunc(equals, c.isOfLast): // every attempt makes the requests that precede the loop
 		return false
 	case slices.ContainsFunc(equals, hasStanding(Skipped)), slices.ContainsFunc(equals, differsInTime):
 		return false
@@ -182,16 +185,16 @@ func (c *census) areOneRequest(equals []*Item) bool {
 	case opening < 0, u.recurs && slices.ContainsFunc(equals, standsElsewhere):
 		return false
 	}
-	// The first page has at least as many of this shape as the smallest of the others.
+	// Without the request, the first page must still have as many of this shape as the smallest of the other pages.
 	return u.perPage[equals[opening].page()] > u.least
 }
 
 func (c *census) isOfLast(i *Item) bool { return i.Attempt == c.last }
 
-// doubted returns a request that takes effect although it may repeat one of an earlier attempt, or nil. pages is how often
-// the last attempt has moved a cursor, and pastPages how often the others have.
+// doubted returns a request that takes effect although it may repeat a request of an earlier attempt, or nil. pages is
+// how often the last attempt has moved a cursor, and pastPages how often the earlier attempts have.
 func (c *census) doubted(repeated map[*Item]bool, pages, pastPages int) *Request {
-	// What the last attempt has asked for before its first cursor may be what an earlier one has asked for with any.
+	// A request before the last attempt's first cursor may repeat a request from any page of an earlier attempt.
 	mayRepeat := func(i *Item) bool {
 		isOpening := i.Standing == Opening || i.Standing == Outside && pages == 0
 		countsTwice := i.Kind.Adds() || i.Kind == Entry
@@ -205,7 +208,7 @@ func (c *census) doubted(repeated map[*Item]bool, pages, pastPages int) *Request
 		}
 	}
 
-	// With other values it takes a sign: there are pages which are no attempt's first, and none has such a request.
+	// A request with other values is suspect only if its shape occurs just in first pages, although later pages exist.
 	openedBy, pastOpenings := map[int64]bool{}, map[*usage]bool{}
 	for _, item := range c.items {
 		if item.Standing == Opening {

@@ -1,8 +1,8 @@
-// Package asked notes what one attempt of a handler, job or step asks for, so that a checkpoint can keep the requests
-// of the work that it lets a later attempt skip.
+// Package asked records the requests of one attempt of a handler, job or step. A checkpoint lets a later attempt skip
+// work, so it has to save the requests of that work.
 //
-// Nothing takes effect before the commit of an attempt that succeeds. The attempt that reads a checkpoint gets its
-// requests back, as if it had made them. So work that fails for good still leaves nothing.
+// Nothing takes effect before the commit of a successful attempt. The attempt that reads a checkpoint has the saved
+// requests restored, as if it had made them. Work that fails permanently therefore still has no effect.
 //
 // The package does no I/O. The JSON of [Item] is a stored format.
 package asked
@@ -15,7 +15,7 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// Kind is the sort of a request.
+// Kind is the kind of a request. Its values are stored.
 type Kind string
 
 // The kinds, with the fields of [Request] that each uses.
@@ -29,13 +29,13 @@ const (
 	Label  Kind = "label"  // Name, Value
 	Result Kind = "result" // Value
 	End    Kind = "end"    // Status, Value, Reason
-	// Entry stands for an entry of the stream that may be a heading, with a digest in Value. It has taken effect already.
+	// Entry represents a stream entry that may be a heading, with its digest in Value. It has already taken effect.
 	Entry Kind = "entry"
-	// Failed stands for a request that could not be made, and has Err. It is never stored.
+	// Failed represents a request that could not be made, and has Err. It is never stored.
 	Failed Kind = "failed"
 )
 
-// Adds reports whether a second request of this kind has a second effect. Any other replaces the first.
+// Adds reports whether a second request of this kind has a second effect. For the other kinds it replaces the first.
 func (k Kind) Adds() bool { return k == Send || k == Child || k == Exec }
 
 // Request is one thing that code has asked for.
@@ -53,7 +53,7 @@ type Request struct {
 	Err    error        `json:"-"`
 }
 
-// Event is an event with its address. Its objects are texts, which encoding leaves as they are.
+// Event is an event with its address. Data and Meta are strings, so that encoding does not change their JSON.
 type Event struct {
 	Definition string  `json:"definition"`
 	Execution  string  `json:"execution"`
@@ -106,16 +106,17 @@ func (i Instant) time() time.Time {
 	return t.In(time.FixedZone("", i.Offset))
 }
 
-// Standing is what is known about whether a later attempt makes a request again.
+// Standing says how a checkpoint covers a request, which determines whether a later attempt makes the request again.
+// Its values are stored.
 type Standing string
 
-// The standings.
+// The ways in which a request can be covered.
 const (
 	// Outside is a request that no checkpoint has covered.
 	Outside Standing = ""
-	// Early is such a request from before its attempt's first Recall. Each attempt makes it.
+	// Early is an uncovered request from before its attempt's first Recall. Every attempt makes it.
 	Early Standing = "early"
-	// Skipped was made in the function of a Memo, or between two cursors. No later attempt comes there.
+	// Skipped was made in the function of a Memo, or between two cursors. No later attempt reaches that code.
 	Skipped Standing = "skipped"
 	// Opening was made before its attempt's first cursor of a name: for the first page, or before the loop.
 	Opening Standing = "opening"
@@ -123,22 +124,22 @@ const (
 	Beside Standing = "beside"
 )
 
-// Item is a request with where it was made.
+// Item is a request together with when and where it was made.
 type Item struct {
 	Request
-	// Attempt grows from one attempt to the next, and Nth counts the requests of one.
+	// Attempt grows from one attempt to the next. Nth numbers the requests within an attempt.
 	Attempt int64 `json:"attempt"`
 	Nth     int   `json:"nth"`
 	// At is when it was made, in milliseconds since 1970.
 	At int64 `json:"at"`
-	// Page numbers the cursor that has covered it among those of its attempt, from 1.
+	// Page numbers the cursor that has covered the request, among the cursors of its attempt, from 1.
 	Page     int      `json:"page,omitzero"`
 	Standing Standing `json:"standing,omitzero"`
-	// Unread tells that its attempt had not read that cursor, so it may be one that is [Early] in the next.
+	// Unread is true if the attempt had not read that cursor, so the request may be [Early] in the next attempt.
 	Unread bool `json:"unread,omitzero"`
 }
 
-// identity tells items apart. Several checkpoints may keep the same one.
+// identity identifies an item, which several checkpoints may have saved.
 type identity struct {
 	attempt int64
 	nth     int

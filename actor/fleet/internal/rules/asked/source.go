@@ -8,22 +8,22 @@ import (
 // Readers of a stream drop the entries of a key when another attempt emits under that key. So each stretch of work
 // that is repeated or skipped as a whole needs a key of its own: the function of a Memo, and each page between two cursors.
 
-// position is how far code has come by its cursors. The zero value stands before all of them.
+// position is how far code has advanced through its cursors. The zero value precedes all cursors.
 type position struct {
-	// count is the highest of those of the cursors that it has read or stored. Counts grow across all names.
+	// count is the highest count of the cursors that the code has read or stored. Counts grow across all names.
 	count int64
-	// missed are the names that it has not found since. It is at the first page of the first of them.
+	// missed are the names that the code has not found since. It is at the first page of the first of these names.
 	missed []string
-	// before is the goroutine's own position before it missed those, or nil.
+	// before is the goroutine's own position before it missed those names, or nil.
 	before *position
-	// emitted tells that the attempt has emitted there.
+	// emitted is true if the attempt has emitted at this position.
 	emitted bool
 }
 
-// positions are those of the goroutines that have cursors, within the function of one Memo or outside of all.
+// positions holds the position of each goroutine that has cursors, within the function of one Memo or outside of any.
 type positions map[*goroutine]*position
 
-// of returns the position of g, or else that of its nearest creator which has one, or else nil.
+// of returns the position of g, or else the position of its nearest creator that has one, or else nil.
 func (all positions) of(g *goroutine) *position {
 	for ; g != nil; g = g.creator {
 		if all[g] != nil {
@@ -40,7 +40,7 @@ func (t *tracking) positionsIn(m *Memo) positions {
 	return m.positions
 }
 
-// Reach notes that the calling goroutine has read or stored a cursor with this count, which is positive.
+// Reach records that the calling goroutine has read or stored a cursor with this count, which is positive.
 func (l *Ledger) Reach(count int64, in *Memo) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -51,13 +51,13 @@ func (l *Ledger) Reach(count int64, in *Memo) {
 	}
 }
 
-// Miss notes that the calling goroutine has looked for a cursor in vain.
+// Miss records that the calling goroutine has tried to read a cursor that does not exist.
 func (l *Ledger) Miss(name string, in *Memo) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	g := l.caller()
 	all := l.positionsIn(g.within(in))
-	// Code may read several names before it goes on with one, so a position that is still unused stays.
+	// Code may read several names before it continues with one, so a position that is still unused stays.
 	if own := all[g]; own != nil && !own.emitted {
 		if len(own.missed) > 0 && !slices.Contains(own.missed, name) {
 			own.missed = append(own.missed, name)
@@ -71,7 +71,8 @@ func (l *Ledger) Miss(name string, in *Memo) {
 	all[g] = next
 }
 
-// forget is for a name that has turned out to be a Memo's. It puts g where a retry will be, which finds that result.
+// forget undoes the miss of a name that has turned out to be a Memo's. That puts g at the position of a retry, which
+// will find the Memo's result.
 func (all positions) forget(g *goroutine, name string) {
 	own := all[g]
 	if own == nil || !slices.Contains(own.missed, name) {
@@ -88,9 +89,9 @@ func (all positions) forget(g *goroutine, name string) {
 type Source struct {
 	// Suffix follows the key of the handler or step.
 	Suffix string
-	// Token is that of the Memo whose function runs, or empty.
+	// Token is the token of the Memo whose function is running, or empty.
 	Token string
-	// Opens tells that the entry is the first of a page. Give it to [Ledger.Opened].
+	// Opens is true if the entry is the first of a page. Give it to [Ledger.Opened].
 	Opens bool
 }
 
@@ -114,7 +115,7 @@ func (l *Ledger) Stretch(in *Memo) string {
 	return s.Suffix
 }
 
-// source also returns the position of the calling goroutine, or nil.
+// source returns the source and the position of the calling goroutine. The position may be nil.
 func (l *Ledger) source(in *Memo) (s Source, p *position) {
 	if l.tracking == nil {
 		return s, nil
@@ -136,8 +137,9 @@ func (l *Ledger) source(in *Memo) (s Source, p *position) {
 	return s, p
 }
 
-// Opened notes the digest of an entry that is the first of a page. That of the attempt's first page may be a heading, which
-// a retry emits under another key. So the cursor keeps it, and also the next equal one, which shows that it is none.
+// Opened records the digest of a page's first entry. The first entry of an attempt's first page may be a heading, which
+// a retry emits under another key. The cursor therefore saves that digest. It also saves the next equal one, which
+// proves that the entry is not a heading.
 func (l *Ledger) Opened(digest string, in *Memo) {
 	l.mu.Lock()
 	defer l.mu.Unlock()

@@ -1,4 +1,4 @@
-// Package fault says what the error of a handler, a step or a publisher means for its event.
+// Package fault decides what the error of a handler, a step or a publisher means for its event.
 package fault
 
 import (
@@ -37,7 +37,7 @@ func (mismatch) Is(target error) bool { return target == record.ErrUnhandled }
 func (again) Is(target error) bool    { _, ok := target.(again); return ok }
 func (a again) Error() string         { return "to be handled again in " + a.after.String() }
 
-// Permanent marks an error that no retry mends. Nil stays nil.
+// Permanent marks an error that no retry can fix. Nil stays nil.
 func Permanent(err error) error {
 	if err == nil {
 		return nil
@@ -46,7 +46,7 @@ func Permanent(err error) error {
 }
 
 // BadValue is [Permanent] for an input that cannot be decoded, or a result that cannot be encoded. Unlike an error that
-// the application returns, it says nothing about the work, and another program can mend it.
+// the application returns, it says nothing about the work, and another program may succeed.
 func BadValue(err error) error { return permanent{badValue{err}} }
 
 // IsBadValue reports whether an error is marked by [BadValue].
@@ -63,7 +63,7 @@ func Unreachable(err error) error {
 // Mismatch leaves an event to a program that fits what is stored.
 func Mismatch(err error) error { return mismatch{err} }
 
-// Again is no failure: the event is to be handled later.
+// Again returns an error that asks for the event to be handled again after a delay. It does not count as a failure.
 func Again(after time.Duration) error { return again{max(0, after)} }
 
 // IsUnreachable reports whether an error is marked by [Unreachable].
@@ -77,7 +77,7 @@ func is[E error](err error) bool {
 	return ok
 }
 
-// Classify returns what the application has said about its error.
+// Classify converts an application's error to a failure, which is a snooze or permanent if the error is marked so.
 func Classify(err error, p attempt.Policy) attempt.Failure {
 	f := attempt.Failure{Err: err, Backoff: p.Backoff, Schedule: p.Schedule, MaxAttempts: p.MaxAttempts}
 	if wait, ok := errors.AsType[again](err); ok {
@@ -103,7 +103,7 @@ func Explain(err error, p attempt.Policy) attempt.Failure {
 	return f
 }
 
-// WithCause adds to an error why the context of its function has ended, if it has.
+// WithCause adds to an error the reason why its function's context has ended, if it has.
 func WithCause(ctx context.Context, err error) error {
 	if cause := context.Cause(ctx); err != nil && cause != nil && !errors.Is(err, cause) {
 		return fmt.Errorf("%w: %w", cause, err)
@@ -111,8 +111,8 @@ func WithCause(ctx context.Context, err error) error {
 	return err
 }
 
-// Safely calls a function of the application, whose panic becomes an error. So does a panic in a method
-// of the error that it returns, which is what a nil pointer in an error usually leads to.
+// Safely calls a function of the application, and turns its panic into an error. It does the same for a panic in a
+// method of the returned error, which usually means that the error holds a nil pointer.
 func Safely(f func() error) (err error) {
 	defer func() {
 		if v := recover(); v != nil {
@@ -125,12 +125,13 @@ func Safely(f func() error) (err error) {
 	return f()
 }
 
-// unmatched is an error that no chain holds, so that looking for it walks all of one.
+// unmatched is an error that no chain contains, so that a search for it visits the whole chain.
 type unmatched struct{}
 
 // Error is for Is methods that compare texts.
 func (unmatched) Error() string { return "fault: no error has this text" }
 
+// usable returns err, or a replacement if one of err's methods panics.
 func usable(err error) (checked error) {
 	defer func() {
 		if v := recover(); v != nil {

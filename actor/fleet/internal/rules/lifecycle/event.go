@@ -16,7 +16,7 @@ const (
 	Foreign    Verdict = "foreign"    // parked, since the execution is not the definition's: see [Rules.Owns]
 	Withdraw   Verdict = "withdraw"   // the call that it names is removed, unless that has begun
 	Poke       Verdict = "poke"       // the run is sent an event that gives it a turn
-	Retry      Verdict = "retry"      // the run goes on, if it has failed
+	Retry      Verdict = "retry"      // the run continues, if it has failed
 	Join       Verdict = "join"       // the call gets the result of the finished run
 	Early      Verdict = "early"      // parked, since the run has not begun
 )
@@ -36,7 +36,8 @@ type Rules struct {
 	Knows func(kind string) bool
 }
 
-// ForKind returns what belongs to the handler for a kind of event, if there is one.
+// ForKind returns the entry of handlers for a kind of event, or else the entry for [AnyKind]. A request to cancel never
+// falls back to AnyKind.
 func ForKind[T any](handlers map[string]T, kind string) (h T, ok bool) {
 	if h, ok = handlers[kind]; !ok && kind != record.CancelKind {
 		h, ok = handlers[AnyKind]
@@ -67,8 +68,8 @@ func MayHoldWorkOf(definition string, x *store.Execution) bool {
 	return x.DefinitionID == definition && (record.MayBeJobOrRun(x) || x.ID == record.PeriodicID(definition))
 }
 
-// Decide returns what an event does to x, which may hold steps that are not stored yet. first tells that
-// it has handled no event, and stopped are the timers that those steps have stopped. Ask [Rules.Restarts] before.
+// Decide returns what an event does to x, which may hold steps that are not stored yet. first is true if x has handled
+// no event, and stopped names the timers that those steps have stopped. Call [Rules.Restarts] first.
 func (r *Rules) Decide(x *store.Execution, first bool, stopped []string, e *store.InboxEntry) Verdict {
 	ours, wake := r.Owns(x), e.Event.Kind == record.WakeKind
 	if e.Err != nil {
@@ -104,11 +105,12 @@ func (r *Rules) Decide(x *store.Execution, first bool, stopped []string, e *stor
 	return row[phase]
 }
 
-// holdsID reports whether a child cannot have the id that its start claims, even if x is only queued.
+// holdsID reports whether x's id is unavailable to the child that start would begin, even if x is only queued.
 func (r *Rules) holdsID(x *store.Execution, start *store.InboxEntry) bool {
 	return !r.Owns(x) || x.ParentID != "" || record.IsWithdrawn(x, start)
 }
 
+// input classifies an event as one of the table's inputs.
 func (r *Rules) input(x *store.Execution, e *store.InboxEntry) Input {
 	switch kind, finished := e.Event.Kind, x.Status.Finished(); {
 	case kind == record.WakeKind:
@@ -131,7 +133,7 @@ func (r *Rules) input(x *store.Execution, e *store.InboxEntry) Input {
 	return Ordinary
 }
 
-// forRun returns "" unless an event means something else to a workflow than to other definitions.
+// forRun returns the verdict on an event that workflows treat differently from other definitions, and "" otherwise.
 func (r *Rules) forRun(x *store.Execution, e *store.InboxEntry) Verdict {
 	if !r.Workflow || !r.Owns(x) {
 		return ""
@@ -182,22 +184,25 @@ func (r *Rules) MayCreate(e *store.InboxEntry) bool {
 	return isCreating || !r.Knows(kind)
 }
 
-// sentBefore is joins by the sender's clock. That will do where it only decides whether an event is reported.
+// sentBefore approximates [joins] with the sender's clock. That is good enough where it only decides whether an event
+// is reported.
 func sentBefore(x *store.Execution, e *store.InboxEntry) bool {
 	return x.Status != store.StatusCancelled && x.FinishedAt.Sub(e.Event.CreatedTime) > time.Millisecond && !e.At.After(x.FinishedAt)
 }
 
-// needsTurn reports whether a wake event is news to a run. One that only tells of a turn in another process is not: its
-// own turn might be stolen and reported in the same way, without end. One that follows a cancellation is for no later run.
+// needsTurn reports whether a wake event must give a run a turn. An event that only reports a turn in another process
+// must not, because the new turn might be stolen and reported in the same way, endlessly. An event that follows a
+// cancellation does not concern a later run.
 func needsTurn(w record.Wake) bool { return !w.Handled && w.CancelledUpTo == 0 }
 
 // IsUrgent reports whether an event has priority.
 func IsUrgent(e *store.InboxEntry) bool { return feed.RowOf(e).Class <= inboxrow.Urgent }
 
-// IsExhausted reports whether an event's handler was given up, so that OnFailure has its turn.
+// IsExhausted reports whether an event's handler was given up, so that the event now goes to OnFailure.
 func IsExhausted(e *store.InboxEntry) bool { return e.ExhaustedAfter > 0 }
 
-// IsCancelRequest reports whether an event asks to cancel before all others.
+// IsCancelRequest reports whether an event is an urgent request to cancel that is not parked. Withdrawals of calls do
+// not count.
 func IsCancelRequest(e *store.InboxEntry) bool {
 	if e.Event.Kind != record.CancelKind || e.Parked {
 		return false
@@ -205,7 +210,7 @@ func IsCancelRequest(e *store.InboxEntry) bool {
 	return IsUrgent(e) && record.WithdrawnCall(&e.Event) == ""
 }
 
-// IsRetryRequest reports whether an event is going to let a failed run go on.
+// IsRetryRequest reports whether an event is going to let a failed run continue.
 func IsRetryRequest(e *store.InboxEntry) bool { return e.Event.Kind == record.RetryKind && !e.Parked }
 
 // IsStrandedRetry reports whether an event is a request to retry a run, and waits for code that fits the run.

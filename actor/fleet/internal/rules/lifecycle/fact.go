@@ -6,7 +6,7 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// Fact is something that takes a read to find out. Its zero value is not known yet.
+// Fact is a value that must be read from the database. The zero Fact is not known yet.
 type Fact[T any] struct {
 	Value   T
 	IsKnown bool
@@ -22,7 +22,7 @@ type Found = Fact[*store.InboxEntry]
 // constant has the name of the fact's field.
 type MissingFact string
 
-// Decided tells that the rule lacks nothing, so that its decision counts.
+// Decided means that the rule lacks no fact, so its decision is valid.
 const Decided MissingFact = ""
 
 // The facts that rules may lack.

@@ -12,10 +12,11 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// A job's state is not stored. Until the job ends it follows from the row of its start, and afterwards from the status
-// of its execution. So the jobs of earlier releases have one too.
+// A job's state is not stored. Until the job ends it is derived from the row of its start, and afterwards from the
+// status of its execution. The jobs of earlier releases therefore have a state too.
 
-// StateOfJob returns the state of the job whose start waits. If start is nil, it returns that of the stored execution x.
+// StateOfJob returns the state of the job whose start is waiting. If start is nil, it returns the state of the stored
+// execution x.
 func StateOfJob(x *store.Execution, start *store.InboxEntry, now time.Time) jobrows.State {
 	if start == nil {
 		return stateOfStored(x)
@@ -39,8 +40,8 @@ func stateOfStored(x *store.Execution) jobrows.State {
 	return jobrows.Queued
 }
 
-// NextJob returns the start of the job whose turn it is at an id, or nil if no job waits there. x is what is stored
-// under the id, or nil. waiting are the id's events in the order in which they are handled, and then the parked ones.
+// NextJob returns the start of the job that is next at an id, or nil if no job waits there. x is the execution under
+// the id, or nil. waiting are the id's events in the order in which they are handled, followed by the parked ones.
 func NextJob(definition string, x *store.Execution, waiting []store.InboxEntry, now time.Time) *store.InboxEntry {
 	var next *store.InboxEntry
 	for i := range waiting {
@@ -68,12 +69,13 @@ func IsOpenJob(x *store.Execution, e *store.InboxEntry) bool {
 	return !record.IsWithdrawn(x, e) && !IsSuperseded(x, e)
 }
 
-// sameInstant is more than two stored times of one instant can differ, since that of an execution is a float. It has to
-// stay tiny: release 0.4 noted a parked event as the later one only if it was sent strictly before the run began.
+// sameInstant exceeds the difference between two stored times of one instant. They can differ because an execution's
+// time is a float. It must stay tiny: release 0.4 recorded a parked event as the later one only if it was sent strictly
+// before the run began.
 const sameInstant = 2 * time.Microsecond
 
-// IsSuperseded reports whether an event is parked, and a later run has begun and finished under its id. An event
-// of the instant at which that run began counts as earlier, unless [NoteNextRun] has said otherwise.
+// IsSuperseded reports whether an event is parked, and a later run has begun and finished under its id. An event from
+// the instant at which that run began counts as earlier, unless [NoteNextRun] has recorded the opposite.
 func IsSuperseded(x *store.Execution, e *store.InboxEntry) bool {
 	if !e.Parked || x == nil || !x.Status.Finished() {
 		return false
@@ -127,7 +129,7 @@ func earlierErrors(start *store.InboxEntry) string {
 	return text
 }
 
-// EndOfJob returns what a job keeps that has just finished x.
+// EndOfJob returns the data for the record of the job that has just finished x.
 func EndOfJob(x *store.Execution, start *store.InboxEntry) record.JobEnd {
 	attempts, lastError := FailuresOf(start)
 	earlier := earlierErrors(start)

@@ -10,8 +10,8 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// MissedByRun returns those of the events that were parked as strays of the failed run x, and that its retry or restart
-// receives. They are in the order in which they arrived. journal is that of x, and is not empty.
+// MissedByRun returns the events that were parked as strays of the failed run x, and that its retry or restart
+// receives, in the order of their arrival. journal is x's journal, and must not be empty.
 func MissedByRun(x *store.Execution, journal []*runlog.Entry, events []*store.InboxEntry) (missed []*store.InboxEntry) {
 	wasKept := make(map[string]bool)
 	for _, entry := range journal {
@@ -39,6 +39,7 @@ func IsParkedStray(e *store.InboxEntry) bool {
 	return e.Parked && record.ReasonIn(e.Error) == record.Stray
 }
 
+// arrivalOf returns when an event was sent or fell due, whichever is later.
 func arrivalOf(e *store.InboxEntry) time.Time {
 	if e.At.After(e.Event.CreatedTime) {
 		return e.At

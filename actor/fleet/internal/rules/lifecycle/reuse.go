@@ -8,14 +8,14 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// With WithReuse, an id has one run after another, and all of them share its inbox. This file tells to which run an
-// event or an operator's action belongs, and keeps what an earlier run has left from acting on the next.
+// With WithReuse, an id has one run after another, and all of them share its inbox. This file decides to which run an
+// event or an operator's action belongs, and prevents the leftovers of an earlier run from affecting the next.
 //
-// Workers go by the definition. They also mark the execution as reusable, for processes that lack the definition. An
+// Workers consult the definition. They also mark the execution as reusable, for processes that lack the definition. An
 // execution that was terminated before its first step has no mark until a worker has seen it.
 
-// Restarts reports whether an event is handled as if its finished execution did not exist. That goes by
-// the definition, since an execution may have finished before it was marked as reusable.
+// Restarts reports whether an event is handled as if its finished execution did not exist. The definition decides that,
+// since an execution may have finished before it was marked as reusable.
 func (r *Rules) Restarts(x *store.Execution, e *store.InboxEntry) bool {
 	isReusable := r.Reuse && x.Status.Finished() && r.Owns(x)
 	if !isReusable || table[r.input(x, e)][record.Reusable] != Restart {
@@ -25,8 +25,8 @@ func (r *Rules) Restarts(x *store.Execution, e *store.InboxEntry) bool {
 	return !isCancelledChild && record.WithdrawnCall(&e.Event) == ""
 }
 
-// MayRestart reports whether an event is for the next run of a finished execution, as far as that can
-// be told without the definition.
+// MayRestart reports whether an event is for the next run of a finished execution, as far as that is known without the
+// definition.
 func MayRestart(x *store.Execution, e *store.InboxEntry) bool {
 	if e.DefinitionID != x.DefinitionID || record.IsOwn(e) || record.IsWithdrawn(x, e) {
 		return false
@@ -56,9 +56,10 @@ func joins(x *store.Execution, e *store.InboxEntry) bool {
 // follows a request to cancel is meant for a new run.
 func (r *Rules) LetsStartsJoin(h runlog.Header) bool { return r.Reuse && !h.Cancelled }
 
-// IsForNextRun reports whether an event that has got the verdict [Handle] has to wait for the end of a cancelled run. That
-// holds for a start, since the request to cancel has withdrawn all earlier ones, and for the messages behind that start.
-// A start that has claimed its subject waits for any other run, such as one that was already failing when it was cancelled.
+// IsForNextRun reports whether an event with the verdict [Handle] has to wait for the end of a cancelled run. A start
+// has to, since the request to cancel has cancelled all earlier starts, and so do the messages behind that start. A
+// start that has claimed its subject waits for any other run, such as one that was already failing when it was
+// cancelled.
 func (r *Rules) IsForNextRun(x *store.Execution, e *store.InboxEntry) bool {
 	if !r.Reuse || record.StartsChild(e) {
 		return false
@@ -73,15 +74,15 @@ func (r *Rules) IsForNextRun(x *store.Execution, e *store.InboxEntry) bool {
 	return begun && isBehindRun && h.Start != e.Event.ID
 }
 
-// NeedsReuseMark reports whether an execution has to be marked as reusable now. isCommitted tells that it is about to be
-// stored anyway. One that was terminated before its first step gets a commit for the mark.
+// NeedsReuseMark reports whether x has to be marked as reusable now. isCommitted is true if x is about to be stored
+// anyway. An execution that was terminated before its first step gets a commit just for the mark.
 func (r *Rules) NeedsReuseMark(x *store.Execution, isCommitted bool) bool {
 	lacksMark := r.Reuse && !record.IsReusable(x) && x.DefinitionID == r.Name
 	return lacksMark && (isCommitted || x.Status.Finished() && r.Owns(x))
 }
 
 // MayHaveLeftovers reports whether an earlier run may have left timers or parked requests to cancel, which the first
-// step of the next run has to look for.
+// step of the next run has to search for.
 func (r *Rules) MayHaveLeftovers(stored *store.Execution) bool {
 	return r.Reuse && !r.Job && stored.Version != 0
 }
@@ -96,9 +97,9 @@ type Leftover struct {
 	Covered Found
 }
 
-// IsObsolete reports whether the event belongs to a run that is over, so that it is dropped instead of replayed. A replay
-// takes a timer's name, so that the timer would begin the next run. And it gives a request to cancel a higher number, so
-// that the request would end that run.
+// IsObsolete reports whether the event belongs to a run that is over, so that it is dropped instead of replayed. A
+// replay removes a timer's name, so the timer would begin the next run. It also gives a request to cancel a higher
+// number, so the request would end that run.
 func IsObsolete(l *Leftover) (bool, MissingFact) {
 	x, e := l.Stored, l.Event
 	isStored := x.Version > 0
@@ -137,7 +138,7 @@ func (l *Leftover) Covers(e *store.InboxEntry) bool {
 // Target is what is known about a stored execution on which an operator acts.
 type Target struct {
 	Stored *store.Execution
-	// Rules are those of its definition, or nil if this process does not have it.
+	// Rules are the rules of its definition, or nil if this process does not have the definition.
 	Rules *Rules
 
 	// NextRun is an event that is about to begin the next run under the id: see [MayRestart].
@@ -148,7 +149,7 @@ func (t *Target) isDefinedWithReuse() bool {
 	return t.Rules != nil && t.Rules.Reuse && t.Rules.Owns(t.Stored)
 }
 
-// Verdict is [On] that goes by the definition too, since no worker may have marked a finished execution yet.
+// Verdict is like [On], but also consults the definition, since a finished execution may not be marked as reusable yet.
 func (t *Target) Verdict(in Input) Verdict {
 	if t.Stored.Status.Finished() && t.isDefinedWithReuse() {
 		return table[in][record.Reusable]
@@ -164,8 +165,8 @@ const (
 	ChangeNothing ActionDecision = "nothing"
 	ChangeStored  ActionDecision = "stored"
 	ChangeNextRun ActionDecision = "next run" // which is stored in place of the finished one
-	// TerminateAgain keeps the end as it is, and only withdraws the events that have come since. That is right whether or
-	// not the id can be reused.
+	// TerminateAgain leaves the end unchanged, and only cancels the events that have arrived since. That is right
+	// whether or not the id can be reused.
 	TerminateAgain ActionDecision = "terminate again"
 )
 
@@ -192,8 +193,8 @@ func DecideAction(in Input, t *Target) (ActionDecision, MissingFact) {
 	return ifNextRunWaits, Decided
 }
 
-// TerminationWithdraws reports whether Terminate has to keep the events that wait from restarting an execution. Before
-// the first step, nothing in the execution tells whether its id can be reused.
+// TerminationWithdraws reports whether Terminate has to cancel the waiting events, so that they do not restart x.
+// Before the first step, the execution does not show whether its id can be reused.
 func TerminationWithdraws(x *store.Execution) bool {
 	return !record.HasStarted(x) || record.IsReusable(x) || record.WithdrawnUpTo.In(x)
 }
@@ -201,7 +202,7 @@ func TerminationWithdraws(x *store.Execution) bool {
 // IsOver reports whether an execution has finished, and no event waits that begins its next run.
 func IsOver(t *Target) (bool, MissingFact) {
 	x := t.Stored
-	// Before its first step, only its definition tells whether the id may be reused.
+	// Before the first step, only the definition shows whether the id may be reused.
 	mayLackMark := record.WithdrawnUpTo.In(x) && (t.Rules == nil || t.Rules.Reuse)
 	switch {
 	case On(Delete, x) != Remove:
@@ -214,5 +215,6 @@ func IsOver(t *Target) (bool, MissingFact) {
 	return t.NextRun.Value == nil, Decided
 }
 
-// IsReuseUnknown reports whether neither the execution nor this process can tell whether the id can be reused.
+// IsReuseUnknown reports whether neither the execution nor a definition in this process shows whether the id can be
+// reused.
 func (t *Target) IsReuseUnknown() bool { return t.Rules == nil && record.IsReuseUnknown(t.Stored) }

@@ -6,11 +6,11 @@ import (
 )
 
 // A child at a chosen id may wait among the jobs or runs that others have sent to that id. Its parent's request to
-// cancel must reach it there, and none of the others.
+// cancel must reach the child there, and none of the others.
 //
-// So each such child has a mark, which its parent keeps. The mark goes with the child's start, its end and a
-// request to cancel it, and each of these counts only where the marks agree. The request removes only the start
-// with its mark. A job that overtakes that start has no parent.
+// Each such child therefore has a token, which its parent stores. The child's start, its end and a request to cancel it
+// carry the token, and each of these applies only where the tokens agree. The request removes only the start with its
+// token. A job that overtakes that start has no parent.
 
 // IsStartFor reports whether an event starts the child that a parent asks to cancel.
 func IsStartFor(request, e *store.InboxEntry) bool {
@@ -18,7 +18,7 @@ func IsStartFor(request, e *store.InboxEntry) bool {
 	return startsChild && record.Cancels(&request.Event, parent)
 }
 
-// cancelWaitingChild decides about a request to cancel a child while its id is another's.
+// cancelWaitingChild decides about a request to cancel a child whose id currently belongs to other work.
 func (r *Rules) cancelWaitingChild(c *Cancellation) (CancelDecision, MissingFact) {
 	// Before the first step the id may yet fall free. Otherwise the start is going to be declined anyway.
 	mayGetTheID := r.Reuse || c.First
@@ -49,7 +49,7 @@ func (r *Rules) Overtakes(x *store.Execution, e *store.InboxEntry) bool {
 	return r.Job && r.Owns(x) && record.Overtakes(x, e)
 }
 
-// DeclinedAs returns the outcome that a parent hears after the verdict [Decline]: the id is taken, or the child was
+// DeclinedAs returns the outcome that a parent receives after the verdict [Decline]: the id is taken, or the child was
 // cancelled with all jobs of that id. x may hold steps that are not stored yet.
 func (r *Rules) DeclinedAs(stored, x *store.Execution, start *store.InboxEntry) string {
 	if r.Job && r.Owns(stored) && record.IsWithdrawn(x, start) {
@@ -59,24 +59,24 @@ func (r *Rules) DeclinedAs(stored, x *store.Execution, start *store.InboxEntry) 
 }
 
 // IsCancelledParkedChild reports whether an event is the parked start of a child that was cancelled with all jobs of
-// its id. Nothing would handle that start, so its parent has to be told.
+// its id. Nothing would handle that start, so its parent has to be notified.
 func IsCancelledParkedChild(x *store.Execution, e *store.InboxEntry) bool {
 	return e.Parked && record.ClaimsID(x, e) && record.IsWithdrawn(x, e)
 }
 
-// DiscardDecision is how a parent hears that an operator discards the start of its child.
+// DiscardDecision is how a parent is notified when an operator discards the start of its child.
 type DiscardDecision string
 
 // The decisions of [DecideDiscardedStart].
 const (
-	DeclineChild DiscardDecision = "decline"      // the id is another's, which stays as it is
-	AbortChild   DiscardDecision = "abort"        // the child ends, and that tells the parent
+	DeclineChild DiscardDecision = "decline"      // the id belongs to other work, which is left unchanged
+	AbortChild   DiscardDecision = "abort"        // the child ends, which notifies the parent
 	ReportEnd    DiscardDecision = "report end"   // the child has ended before it knew its parent
-	ParentKnows  DiscardDecision = "parent knows" // the child has told it
+	ParentKnows  DiscardDecision = "parent knows" // the child has already notified the parent
 )
 
-// DecideDiscardedStart returns how a parent hears of that. x has adopted the parent that start names, if it could.
-// hadParent tells that x had one before.
+// DecideDiscardedStart returns how a parent is notified that the start of its child is discarded. The caller has
+// already called [record.Adopt] for x and start. hadParent is true if x had a parent before that.
 func DecideDiscardedStart(x *store.Execution, hadParent bool, start *store.InboxEntry) DiscardDecision {
 	switch {
 	case record.ClaimsID(x, start):
@@ -89,15 +89,15 @@ func DecideDiscardedStart(x *store.Execution, hadParent bool, start *store.Inbox
 	return ReportEnd
 }
 
-// MayBeUnstarted reports whether a child that its parent takes for running may still wait for its start. stored is
-// what is stored under its id, or nil. At a chosen id, a finished execution may be another's.
+// MayBeUnstarted reports whether a child that its parent considers running may still be waiting for its start. stored
+// is the execution under its id, or nil. At a chosen id, a finished execution may belong to other work.
 func MayBeUnstarted(child *store.Child, stored *store.Execution) bool {
 	isChosen := child.Key != ""
 	return stored == nil || isChosen && stored.Status.Finished()
 }
 
-// EndOfChild returns the end that a parent has to hear, if its child has ended or is gone. The start of that child does
-// not wait, and stored is what is stored under its id, or nil.
+// EndOfChild returns the end that a parent has to receive, if its child has ended or is gone. The child's start must
+// not be waiting. stored is the execution under its id, or nil.
 func EndOfChild(row *store.ChildRow, stored *store.Execution) (end record.Child, ended bool) {
 	deleted := record.Child{ID: row.ID, Definition: row.Child.RootPath, Finished: true, Outcome: record.Deleted, Status: store.StatusCancelled}
 	isChosen := row.Child.Key != ""

@@ -7,7 +7,7 @@
 //   - cancel.go: whom a request to cancel is for, and what it covers
 //   - reuse.go: to which run of an id an event or an action belongs
 //   - shared_id.go: children at ids that others use too
-//   - unique.go: for which sends a unique job stands
+//   - unique.go: which sends a unique job merges
 //   - withdrawal.go: what becomes of a call that a run takes back
 //   - unbegun.go: strays, parked events, and executions that have not begun
 //   - missed.go: which strays a failed run receives when it is retried or restarted
@@ -22,16 +22,16 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// Input is what befalls an execution.
+// Input is an event or an action that happens to an execution.
 type Input uint8
 
 // The inputs. The first are events.
 const (
 	Creating   Input = iota // an event of the application that may create the execution
-	Ordinary                // any other of the application's
-	Withdrawn               // one that was cancelled with an earlier run
-	ChildStart              // one that names a parent
-	Claim                   // such a one at an id that the parent has chosen, unless it has made the execution its child
+	Ordinary                // any other event of the application
+	Withdrawn               // an event that was cancelled with an earlier run
+	ChildStart              // a start that names a parent
+	Claim                   // a start at an id that the parent has chosen, unless the execution already is that child
 	Timer
 	ChildEnd
 	CancelRequest
@@ -44,28 +44,28 @@ const (
 	inputs
 )
 
-// Verdict is what happens.
+// Verdict is the effect of an input in a phase.
 type Verdict string
 
 // The verdicts of the table.
 const (
 	Handle     Verdict = "handle"      // the event's handler runs
 	Collect    Verdict = "collect"     // the child counts as finished, and then the handler runs
-	Wait       Verdict = "wait"        // the event stays, and so do those behind it
+	Wait       Verdict = "wait"        // the event stays in the inbox, and so do the events behind it
 	Ignore     Verdict = "ignore"      // nothing changes; an event is removed
 	Stray      Verdict = "stray"       // the event is dropped with a report, or parked
 	Restart    Verdict = "restart"     // the next run takes the input, as a queued one
 	Cancel     Verdict = "cancel"      // OnCancel runs, or the execution ends
-	TellParent Verdict = "tell parent" // unless it knew one when it ended
-	Decline    Verdict = "decline"     // the parent hears that the id is taken
-	Complete   Verdict = "complete"    // parent, children and callers hear of the end, if they have not
+	TellParent Verdict = "tell parent" // the parent is notified, unless the execution had a parent when it ended
+	Decline    Verdict = "decline"     // the parent is notified that the id is taken
+	Complete   Verdict = "complete"    // parent, children and callers are notified of the end, if they have not been
 	Halt       Verdict = "halt"
 	End        Verdict = "end"
 	Hold       Verdict = "hold"
 	GoOn       Verdict = "go on"
 	Hurry      Verdict = "hurry"   // the event that starts the next run is tried now
 	Remove     Verdict = "remove"  // the execution is deleted
-	Abandon    Verdict = "abandon" // likewise, and its parent hears that it was cancelled
+	Abandon    Verdict = "abandon" // the execution is deleted, and its parent is notified that it was cancelled
 )
 
 var table = [inputs][record.Phases]Verdict{

@@ -23,13 +23,13 @@ type StrayDecision string
 const (
 	DropStray       StrayDecision = "drop"
 	ParkStray       StrayDecision = "park"
-	ParkBehindFirst StrayDecision = "park behind the first" // it is no stray once that event is replayed
+	ParkBehindFirst StrayDecision = "park behind the first" // it is no stray once the parked creator is replayed
 )
 
 // DecideStray returns what becomes of an event whose execution has finished or is not there.
 func (r *Rules) DecideStray(s *StrayEvent) (StrayDecision, MissingFact) {
 	mayYetBegin := !s.Execution.Status.Finished() || r.Reuse
-	// A caller is told of the stray, and a start only repeats the one that has begun the execution.
+	// A caller gets a reply that reports the stray, and a start only repeats the one that has begun the execution.
 	needsNoOperator := record.IsCall(s.Event) || s.Event.Kind == record.StartKind
 	switch {
 	case mayYetBegin && !s.ParkedCreator.IsKnown:
@@ -56,8 +56,8 @@ const (
 	JustPark    ParkingDecision = "just park"
 	HaltStored  ParkingDecision = "halt"
 	HaltNextRun ParkingDecision = "halt the next run"
-	// NoteNextRun tells readers that the event is later than the finished run, where their times do not say so: the
-	// event has waited behind that run, or was sent just as it began.
+	// NoteNextRun records that the event is later than the finished run, where their times do not show it: the event
+	// has waited behind that run, or was sent just as it began.
 	NoteNextRun ParkingDecision = "note the next run"
 	// KeepParent stores the child that the event would start, so that it knows its parent if other events let it run.
 	KeepParent ParkingDecision = "keep the parent"
@@ -68,14 +68,14 @@ type ParkingCause uint8
 
 // The causes.
 const (
-	Unwanted      ParkingCause = iota // it is a stray or was refused, so the execution does not need it to go on
+	Unwanted      ParkingCause = iota // it is a stray or was refused, so the execution can continue without it
 	Hopeless                          // it has failed permanently
 	OutOfAttempts                     // it may succeed when it is retried, and would then undo later events
 )
 
 // halts reports whether later events must wait for one that is parked.
 func (r *Rules) halts(e *store.InboxEntry, cause ParkingCause) bool {
-	// Jobs are independent of each other, a schedule goes on, and the next payload replaces a debounced one.
+	// Jobs are independent of each other, a schedule continues, and the next payload replaces a debounced one.
 	standsAlone := r.Job || record.IsTick(&e.Event) || record.IsReplaceable(&e.Event)
 	return r.Halt || cause == OutOfAttempts && !standsAlone
 }
@@ -98,7 +98,7 @@ func (r *Rules) DecideParking(stored *store.Execution, e *store.InboxEntry, caus
 		return JustPark
 	}
 	if restarts {
-		// The margin is wider than that of the readers, since each of them rounds the times in its own way.
+		// The margin is wider than the readers' margin, since each reader rounds the times in its own way.
 		maySeemEarlier := e.Event.CreatedTime.Before(stored.CreatedAt.Add(2 * sameInstant))
 		if maySeemEarlier && !record.ParkedFrom.In(stored) {
 			return NoteNextRun
@@ -120,7 +120,7 @@ type Placeholder struct {
 	Creator Found
 }
 
-// PlaceholderDecision is what becomes of such an execution.
+// PlaceholderDecision is what becomes of a [Placeholder].
 type PlaceholderDecision string
 
 // The decisions of [Rules.DecidePlaceholder].
@@ -133,9 +133,9 @@ const (
 // DecidePlaceholder clears a placeholder away once it is resumed, and no event is left that could start it.
 func (r *Rules) DecidePlaceholder(p *Placeholder) (PlaceholderDecision, MissingFact) {
 	x := p.Execution
-	// An event that does not start a placeholder changes nothing but its status, so its note is still there.
+	// An event that does not start a placeholder changes nothing but its status, so its mark is still there.
 	isPlaceholder := p.Stored.Version > 0 && !record.HasStarted(p.Stored) && record.IsPlaceholder(x)
-	// Handlers go on after their first event has halted them, but a job has nothing to do without its start.
+	// Handlers continue after their first event has halted them, but a job has nothing to do without its start.
 	isEmptyJob := r.Job && record.IsResumedEmpty(p.Stored)
 	needsFirstEvent := isPlaceholder || isEmptyJob
 	isResumed := x.Status == store.StatusRunning

@@ -11,8 +11,8 @@ import (
 
 // A sender of a unique job cannot drop a duplicate: the waiting job may begin before the sender's transaction commits,
 // or be cancelled, or run in a release that records no start. So each send is stored, and the job merges the duplicates
-// that it finds before its first attempt: the job runs once, and "stands for" all of them. A send that asks for another
-// time is not merged: see [Reach]. Senders take no lock, and merging costs the job one read and one checkpoint.
+// that it finds before its first attempt: the job runs once for all of them. A send that asks for another time is not
+// merged: see [Reach]. Senders take no lock, and merging costs the job one read and one checkpoint.
 //
 // The job removes all duplicates but the last at once. The last duplicate is removed by the job's own commit. If that
 // commit never comes, because the job is parked, discarded or cancelled, the last duplicate runs. A request to cancel
@@ -51,9 +51,9 @@ type SendsPage struct {
 	Begun map[int64]time.Time
 }
 
-// MergeDecision is what a unique job does about the other sends. The zero value tells that it stands for none.
+// MergeDecision is what a unique job does about the other sends. The zero value means that it merges none.
 type MergeDecision struct {
-	// Yields tells that the job has to go behind another job of its id, which has already begun and is due at the time
+	// Yields is true if the job has to go behind another job of its id, which has already begun and is due at the time
 	// Behind. A send whose transaction commits late can be due before the begun job, and would go first after a crash.
 	// The begun job would then end last, with stale results from its checkpoints. So the event of the yielding job is
 	// sent again, to be due later.
@@ -64,7 +64,7 @@ type MergeDecision struct {
 	Others []*store.InboxEntry
 }
 
-// DecideMerge returns for which sends a unique job stands.
+// DecideMerge returns which sends a unique job merges.
 func DecideMerge(m *Merge) (MergeDecision, MissingFact) {
 	if !isUntried(m.Job) {
 		return MergeDecision{}, Decided
@@ -111,12 +111,13 @@ func isUntried(e *store.InboxEntry) bool {
 	return !hasFailed && e.RetryAt.IsZero() && !e.Replayed
 }
 
-// Reach tells which sends a unique job merges: the sends that are due, and the sends with the same delay as the job.
-// Senders that use the same delay ask for one run within that time. Any other send asks for a run at a time of its own.
+// Reach selects the sends that a unique job merges: the sends that are due, and the sends with the same delay as the
+// job. Senders that use the same delay ask for one run within that time. Any other send asks for a run at a time of its
+// own.
 type Reach struct {
 	now   time.Time
 	delay time.Duration
-	// slack allows for the time between a sender's look at the clock and its send.
+	// slack allows for the time between a sender's reading of the clock and its send.
 	slack time.Duration
 }
 
@@ -126,7 +127,7 @@ func ReachOf(job *store.InboxEntry, now time.Time) Reach {
 	return Reach{now: now, delay: delay, slack: min(delay/2, time.Second)}
 }
 
-// delayOf returns for how much later an event was sent.
+// delayOf returns the delay with which an event was sent.
 func delayOf(e *store.InboxEntry) time.Duration { return max(0, e.At.Sub(e.Event.CreatedTime)) }
 
 // End returns a time by which all sends within the reach are due. It allows for a sender's clock that is ahead.

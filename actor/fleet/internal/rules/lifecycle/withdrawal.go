@@ -7,7 +7,7 @@ import (
 )
 
 // A run that is about to compensate withdraws its calls, so that none takes effect after the compensation. A call that
-// has not begun is removed. The caller waits for the reply to any other. Package record has the form of the request.
+// has not begun is removed. The caller waits for the reply to any other. Package record has the format of the request.
 
 // Withdrawal is what is known about a request that has got the verdict [Withdraw].
 type Withdrawal struct {
@@ -21,13 +21,14 @@ type Withdrawal struct {
 	OtherStart Found
 }
 
-// WithdrawalDecision is what a withdrawal does. The zero value tells that the caller has to wait for the reply.
+// WithdrawalDecision is what a withdrawal does. The zero value means that the caller has to wait for the reply.
 type WithdrawalDecision struct {
 	// DropCall removes Call, and answers it as discarded.
 	DropCall bool
-	// ResumeRun gives the run a turn. The call may have had one that was cut short, and that nothing else would repeat.
+	// ResumeRun gives the run a turn. The call may have had a turn that was cut short, and that nothing else would
+	// repeat.
 	ResumeRun bool
-	// EndHalt lets the execution go on, which the call has halted.
+	// EndHalt resumes the execution, which the call has halted.
 	EndHalt bool
 	// CancelRun handles the withdrawal as a request to cancel.
 	CancelRun bool
@@ -49,7 +50,7 @@ func (r *Rules) DecideWithdrawal(w *Withdrawal) (WithdrawalDecision, MissingFact
 	if !w.Call.IsKnown {
 		return WithdrawalDecision{}, LacksCall
 	}
-	// A call that is gone has had its reply, and one that has failed for good gets it from OnFailure.
+	// A call that is gone has had its reply, and one that has failed permanently gets it from OnFailure.
 	drops := w.Call.Value != nil && !AwaitsOnFailure(w.Call.Value)
 	if isOpenRun {
 		return WithdrawalDecision{DropCall: drops, ResumeRun: drops}, Decided
@@ -57,8 +58,8 @@ func (r *Rules) DecideWithdrawal(w *Withdrawal) (WithdrawalDecision, MissingFact
 	return WithdrawalDecision{DropCall: drops, EndHalt: isOurs && record.IsHaltedByCall(x, w.CallID)}, Decided
 }
 
-// withdrawStart cancels a run that exists only for the call that is withdrawn. Any other run goes on, and the caller
-// waits for its end.
+// withdrawStart cancels a run that exists only for the withdrawn call. Any other run continues, and the caller waits
+// for its end.
 func withdrawStart(w *Withdrawal) (WithdrawalDecision, MissingFact) {
 	x := w.Execution
 	h, _, _ := runlog.HeaderOf(x)
@@ -79,7 +80,8 @@ func awaitsEnd(run *store.Execution, callID string) bool {
 	return found
 }
 
-// isHolding reports whether a run has taken a call in. The call's event then brings on the rest of that turn.
+// isHolding reports whether a run has accepted a call whose turn has not ended. The call's event then triggers the rest
+// of that turn.
 func isHolding(run *store.Execution, callID string) bool {
 	h, _, _ := runlog.HeaderOf(run)
 	return h.Holding == callID
@@ -98,7 +100,7 @@ func IsOtherStart(e *store.InboxEntry, callID string) bool {
 // Unserved is what is known about a run's call, or the start of its child, whose definition has no worker.
 type Unserved struct {
 	Event *store.InboxEntry
-	// Rules are those of the event's definition, or nil if this process does not have it.
+	// Rules are the rules of the event's definition, or nil if this process does not have the definition.
 	Rules *Rules
 
 	// Callee is the execution that the event is for, or nil if none of its definition is stored.

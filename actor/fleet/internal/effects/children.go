@@ -15,7 +15,7 @@ import (
 // Spawn starts a child.
 func (s *Step) Spawn(definition string, data any) (id string) {
 	s.CatchUp()
-	if id, found := s.twin(definition, "", data); found {
+	if id, found := s.duplicateChild(definition, "", data); found {
 		return id
 	}
 	e, err := s.newEvent(record.StartKind, data)
@@ -38,7 +38,7 @@ func (s *Step) startChild(definition, id string, p record.Parent, e store.Event)
 	record.SetPrefix(&e, record.PrefixOf(s.Commit.Execution))
 	start := store.Send{DefinitionID: definition, ExecutionID: id, Event: e}
 	s.addChild(start, p)
-	s.note(asked.Request{Kind: asked.Child, Event: asked.EventOf(start), Chosen: p.Mark != ""})
+	s.logRequest(asked.Request{Kind: asked.Child, Event: asked.EventOf(start), Chosen: p.Mark != ""})
 }
 
 // addChild sends a start that names its parent.
@@ -102,13 +102,13 @@ func (s *Step) ChildEnded(e *store.Event) (bool, error) {
 func (s *Step) TellParent() {
 	x := s.Commit.Execution
 	if p, ok := record.ParentOf(x); ok && !record.WasParentTold(x) {
-		s.tell(p, record.EndOf(x), record.SpawnValues(x))
+		s.sendChildEnd(p, record.EndOf(x), record.SpawnValues(x))
 	}
 }
 
-// tell sends the end of a child to the parent p. The end also carries the values of the spawn, since the event that
-// ends a child may have none.
-func (s *Step) tell(p record.Parent, end record.Child, spawnValues store.Object) {
+// sendChildEnd sends the end of a child to the parent p. The end also carries the values of the spawn, since the event
+// that ends a child may have none.
+func (s *Step) sendChildEnd(p record.Parent, end record.Child, spawnValues store.Object) {
 	s.send(time.Time{}, "", p.Definition, p.ID, record.ChildPrefix+end.Definition, end)
 	if s.Err != nil {
 		return

@@ -31,7 +31,7 @@ func (s *Step) CheckID(id string) error {
 // [record.ErrTaken] if a child with that id is running, or else comes from reading the children.
 func (s *Step) SpawnAs(definition, id string, data any) error {
 	s.CatchUp()
-	if _, found := s.twin(definition, id, data); found {
+	if _, found := s.duplicateChild(definition, id, data); found {
 		return nil
 	}
 	x := s.Commit.Execution
@@ -84,7 +84,7 @@ func (s *Step) Decline(start *store.InboxEntry, outcome string) {
 		end.Status, end.Error = store.StatusFailed, record.ErrTaken.Error()
 	}
 	p, _ := record.ParentIn(&start.Event)
-	s.tell(p, end, record.ValuesOf(&start.Event))
+	s.sendChildEnd(p, end, record.ValuesOf(&start.Event))
 	record.PrepareUnrelatedCommit(s.Commit.Execution)
 }
 

@@ -13,8 +13,8 @@ import (
 
 // This file connects a step with the log of its code's requests: see package asked.
 
-// note adds a request to the log, if the step has one.
-func (s *Step) note(r asked.Request) {
+// logRequest adds a request to the log, if the step has one.
+func (s *Step) logRequest(r asked.Request) {
 	if s.Ledger != nil {
 		s.Ledger.Add(r, s.Within)
 	}
@@ -78,7 +78,7 @@ func (s *Step) resend(r *asked.Request) {
 func (s *Step) Settle() asked.Account {
 	s.CatchUp()
 	account := s.Ledger.Close()
-	s.withdraw(account)
+	s.removeRepeated(account)
 	started := make(map[string]*asked.Request)
 	for _, r := range account.Requests {
 		switch r.Kind {
@@ -95,8 +95,8 @@ func (s *Step) Settle() asked.Account {
 	return account
 }
 
-// withdraw removes the repeated requests from the commit. A repeated child was never added.
-func (s *Step) withdraw(account asked.Account) {
+// removeRepeated removes the repeated requests from the commit. A repeated child was never added.
+func (s *Step) removeRepeated(account asked.Account) {
 	events := make(map[string]bool)
 	hasReplaced := false
 	for _, r := range account.Repeated {
@@ -139,9 +139,9 @@ func (s *Step) startAnother(first, second *asked.Request) {
 	s.addChild(send, parent)
 }
 
-// twin returns the id of a child that was restored from a checkpoint, if the code may be requesting that child again.
-// id is empty unless the code has chosen it.
-func (s *Step) twin(definition, id string, data any) (twinID string, found bool) {
+// duplicateChild returns the id of a child that was restored from a checkpoint, if the code may be requesting that
+// child again. id is empty unless the code has chosen it.
+func (s *Step) duplicateChild(definition, id string, data any) (childID string, found bool) {
 	if s.Ledger == nil || !s.Ledger.MayHaveTwins() {
 		return "", false
 	}

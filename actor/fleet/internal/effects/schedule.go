@@ -51,7 +51,7 @@ func NextTick(expr, zone string, t time.Time) (time.Time, error) {
 func (s *Step) Cron(name, expr, zone string) {
 	s.CatchUp()
 	s.cron(name, expr, zone)
-	s.note(asked.Request{Kind: asked.Cron, Name: name, Value: expr, Zone: zone})
+	s.logRequest(asked.Request{Kind: asked.Cron, Name: name, Value: expr, Zone: zone})
 }
 
 func (s *Step) cron(name, expr, zone string) {

@@ -13,11 +13,11 @@ import (
 // TakeBackFailure removes the replies that have reported a run's failure to calls with a key. A repetition of such a
 // call then waits for the end of the retry or restart.
 func (s *Step) TakeBackFailure(failed *store.Execution) {
-	told := record.Told(failed)
-	for _, callID := range slices.Sorted(maps.Keys(told)) {
-		tables.RemoveReply(&s.Commit, s.ID, callID, told[callID])
+	expiries := record.Told(failed)
+	for _, callID := range slices.Sorted(maps.Keys(expiries)) {
+		tables.RemoveReply(&s.Commit, s.ID, callID, expiries[callID])
 	}
-	s.Check(record.AwaitAgain(s.Commit.Execution, told))
+	s.Check(record.AwaitAgain(s.Commit.Execution, expiries))
 }
 
 // Wake notifies the owner of an execution of what an operator has changed.
@@ -28,5 +28,5 @@ func (s *Step) Wake(definition, id string, news record.Wake) {
 // HearAgainOf sends the end of a child to a parent that waits for it again.
 func (s *Step) HearAgainOf(child *store.Execution) {
 	parent, _ := record.ParentOf(child)
-	s.tell(parent, record.EndOf(child), record.SpawnValues(child))
+	s.sendChildEnd(parent, record.EndOf(child), record.SpawnValues(child))
 }

@@ -32,7 +32,7 @@ type Step struct {
 	Err    error        // the first error of a method that cannot return one
 	events int          // the number of events that were sent or published
 	// chooser is [record.ChosenBy] for a step from [Step.Aside], which has no execution.
-	chooser string
+	choosingParent string
 
 	// Priority is the priority of a workflow's run, which the events of its turn inherit.
 	Priority record.Priority
@@ -59,7 +59,7 @@ func New(ctx context.Context, s *store.Store, x *store.Execution) *Step {
 // Check records an error of a method that cannot return it. The first such error fails the step.
 func (s *Step) Check(err error) {
 	if err != nil {
-		s.note(asked.Request{Kind: asked.Failed, Err: err})
+		s.logRequest(asked.Request{Kind: asked.Failed, Err: err})
 	}
 	if s.Err == nil {
 		s.Err = err
@@ -105,13 +105,13 @@ func (s *Step) addSend(send store.Send) {
 		s.stop(send.Name)
 	}
 	s.Commit.Sends = append(s.Commit.Sends, send)
-	s.note(asked.Request{Kind: kind, Name: send.Name, Event: asked.EventOf(send)})
+	s.logRequest(asked.Request{Kind: kind, Name: send.Name, Event: asked.EventOf(send)})
 }
 
 // chosenBy returns the parent that has chosen the execution's id, or "".
 func (s *Step) chosenBy() string {
 	if s.Commit.Execution == nil {
-		return s.chooser
+		return s.choosingParent
 	}
 	return record.ChosenBy(s.Commit.Execution)
 }
@@ -174,7 +174,7 @@ func (s *Step) Postpone(name string, d time.Duration) {
 func (s *Step) Stop(name string) {
 	s.CatchUp()
 	s.stop(name)
-	s.note(asked.Request{Kind: asked.Stop, Name: name})
+	s.logRequest(asked.Request{Kind: asked.Stop, Name: name})
 }
 
 func (s *Step) stop(name string) {
@@ -201,7 +201,7 @@ func (s *Step) Exec(sql string, args ...any) {
 		return
 	}
 	s.CatchUp()
-	s.note(asked.Request{Kind: asked.Exec, SQL: sql, Args: st.Args}) // Settle adds it to the commit
+	s.logRequest(asked.Request{Kind: asked.Exec, SQL: sql, Args: st.Args}) // Settle adds it to the commit
 }
 
 // Result sets the result that the parent receives.
@@ -215,14 +215,14 @@ func (s *Step) Result(v any) {
 		s.Check(fault.Permanent(fmt.Errorf("the result: %w", err)))
 		return
 	}
-	s.note(asked.Request{Kind: asked.Result, Value: result.Data.Raw()})
+	s.logRequest(asked.Request{Kind: asked.Result, Value: result.Data.Raw()})
 }
 
 // End finishes the execution. [Step.Ended] has to follow.
 func (s *Step) End(status store.Status, outcome, reason string) {
 	s.CatchUp()
 	record.End(s.Commit.Execution, status, outcome, reason)
-	s.note(asked.Request{Kind: asked.End, Status: status, Value: outcome, Reason: reason})
+	s.logRequest(asked.Request{Kind: asked.End, Status: status, Value: outcome, Reason: reason})
 }
 
 // EndJob is End for a job whose function has succeeded. No checkpoint lets an attempt skip that, so it is not added to
@@ -260,7 +260,7 @@ func (s *Step) Aside(key string) *Step {
 		family Family
 	})
 	both.family.store = s.Family.store
-	both.step = Step{ID: s.ID, Event: store.Event{ID: key, Meta: s.Event.Meta}, Family: &both.family, chooser: s.chosenBy()}
+	both.step = Step{ID: s.ID, Event: store.Event{ID: key, Meta: s.Event.Meta}, Family: &both.family, choosingParent: s.chosenBy()}
 	return &both.step
 }
 
@@ -280,7 +280,7 @@ func (s *Step) Checked(add func(*Step)) error {
 func (s *Step) Label(name, value string) {
 	s.CatchUp()
 	s.Commit.Labels = append(s.Commit.Labels, store.Label{Name: name, Value: value})
-	s.note(asked.Request{Kind: asked.Label, Name: name, Value: value})
+	s.logRequest(asked.Request{Kind: asked.Label, Name: name, Value: value})
 }
 
 // Adopt adds to the commit a send that was prepared for sending outside of a commit, and gives its event an id from the

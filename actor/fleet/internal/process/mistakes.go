@@ -18,17 +18,17 @@ func (p *Process) WarnOfMistake(definition, id, text string, attrs ...any) {
 	}
 }
 
-// mostNamed is the maximum number of ids in one log line.
-const mostNamed = 100
+// maxLoggedIDs is the maximum number of ids in one log line.
+const maxLoggedIDs = 100
 
 // NameLost returns the log attributes for one or more lost events, given the ids of their executions.
 func NameLost(ids []string) []any {
 	attrs := []any{"count", len(ids), "execution", ids[len(ids)-1]}
 	if len(ids) > 1 {
-		attrs = append(attrs, "executions", ids[max(0, len(ids)-mostNamed):])
+		attrs = append(attrs, "executions", ids[max(0, len(ids)-maxLoggedIDs):])
 	}
-	if len(ids) > mostNamed {
-		attrs = append(attrs, "unnamed", len(ids)-mostNamed)
+	if len(ids) > maxLoggedIDs {
+		attrs = append(attrs, "unnamed", len(ids)-maxLoggedIDs)
 	}
 	return attrs
 }

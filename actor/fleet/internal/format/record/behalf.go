@@ -19,8 +19,8 @@ func MarkBehalf(e *store.Event, chosenBy string) error {
 	return e.Meta.Set(BehalfKey, chosenBy)
 }
 
-// keepBehalf copies [BehalfKey] from a child's start to the child's History.
-func keepBehalf(x *store.Execution, start *store.Event) {
+// copySendersParent copies [BehalfKey] from a child's start to the child's History.
+func copySendersParent(x *store.Execution, start *store.Event) {
 	if chosenBy := get[string](start.Meta, BehalfKey); chosenBy != "" {
 		_ = x.History.Set(BehalfKey, chosenBy) // a string always encodes
 	}

@@ -8,9 +8,9 @@ import (
 )
 
 const (
-	valuesMeta  = "quorate_values"       // in Meta: the application's carried values, by name
-	runCarries  = "quorate_carried"      // in History: the Meta that applies to all turns of a run
-	spawnValues = "quorate_spawn_values" // in History: the values of a child's start, which its end also carries
+	valuesMeta     = "quorate_values"       // in Meta: the application's carried values, by name
+	carriedKey     = "quorate_carried"      // in History: the Meta that applies to all turns of a run
+	spawnValuesKey = "quorate_spawn_values" // in History: the values of a child's start, which its end also carries
 )
 
 // ValuesOf returns the application's values that an event carries.
@@ -42,13 +42,13 @@ func AddValuesUnder(e *store.Event, under store.Object) {
 
 // SpawnValues returns the values under which a child was spawned.
 func SpawnValues(child *store.Execution) store.Object {
-	return get[store.Object](child.History, spawnValues)
+	return get[store.Object](child.History, spawnValuesKey)
 }
 
 // SetSpawnValues stores the values under which a child was spawned, unless there are none.
 func SetSpawnValues(child *store.Execution, values store.Object) {
 	if values != (store.Object{}) {
-		_ = child.History.Set(spawnValues, values)
+		_ = child.History.Set(spawnValuesKey, values)
 	}
 }
 
@@ -64,14 +64,14 @@ type Carried struct {
 
 // CarriedBy returns what [Carried.Keep] has stored in a run.
 func CarriedBy(run *store.Execution) Carried {
-	kept := store.Event{Meta: get[store.Object](run.History, runCarries)}
+	kept := store.Event{Meta: get[store.Object](run.History, carriedKey)}
 	return Carried{Values: ValuesOf(&kept), Span: SpanOf(&kept), Priority: PriorityOf(&kept)}
 }
 
 // Keep stores c in the run's History, where [CarriedBy] finds it. If c is zero, Keep removes the stored value.
 func (c Carried) Keep(run *store.Execution) {
 	if c == (Carried{}) {
-		run.History.Delete(runCarries)
+		run.History.Delete(carriedKey)
 		return
 	}
 	var e store.Event
@@ -80,7 +80,7 @@ func (c Carried) Keep(run *store.Execution) {
 	if c.Span.Parent != "" {
 		_ = SetSpan(&e, c.Span)
 	}
-	_ = run.History.Set(runCarries, e.Meta)
+	_ = run.History.Set(carriedKey, e.Meta)
 }
 
 // EndTrace lets the next turn of a run begin a new trace.

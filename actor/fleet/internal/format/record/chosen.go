@@ -36,8 +36,8 @@ func ClaimsID(x *store.Execution, e *store.InboxEntry) bool {
 }
 
 // HasMark reports whether x is the child with the given token.
-func HasMark(x *store.Execution, mark string) bool {
-	return get[string](x.History, ParentMarkKey) == mark
+func HasMark(x *store.Execution, token string) bool {
+	return get[string](x.History, ParentMarkKey) == token
 }
 
 // AddressEnd adds the child's token, if it has one, to the event that reports its end.
@@ -49,8 +49,8 @@ func AddressEnd(end *store.Event, p Parent) {
 
 // IsEndOf reports whether an end event belongs to this child, and not to an earlier child with the same id.
 func IsEndOf(child *store.Child, end *store.Event) bool {
-	mark := get[string](end.Meta, ParentMarkKey)
-	return mark == "" || mark == child.Key
+	token := get[string](end.Meta, ParentMarkKey)
+	return token == "" || token == child.Key
 }
 
 // SignCancel restricts a request to cancel to the child with p's token. It does nothing if p has not chosen the id.
@@ -70,8 +70,8 @@ func IsSigned(cancel *store.Event) bool { return cancel.Meta.Has(ParentMeta) }
 
 // Overtakes reports whether x was stored for a child at a chosen id, and e starts a different job at that id.
 func Overtakes(x *store.Execution, e *store.InboxEntry) bool {
-	runs := x.Status == store.StatusRunning || x.Status == store.StatusSuspended && e.Replayed // a suspension does not block a replay
-	if x.ParentID == "" || !runs {
+	isRunning := x.Status == store.StatusRunning || x.Status == store.StatusSuspended && e.Replayed // a suspension does not block a replay
+	if x.ParentID == "" || !isRunning {
 		return false
 	}
 	if e.Event.Kind != StartKind || !x.History.Has(ParentMarkKey) {
@@ -87,10 +87,10 @@ func WithoutParent(x *store.Execution) *store.Execution {
 	x.ParentID, x.ChildID = "", ""
 	x.History.Delete(parentDefinition)
 	x.History.Delete(ParentMarkKey)
-	x.History.Delete(spawnValues)
+	x.History.Delete(spawnValuesKey)
 	x.History.Delete(BehalfKey)
 	x.History.Delete(prefixKey)
-	x.History.Delete(parentTold)
+	x.History.Delete(parentNotifiedKey)
 	return x
 }
 
@@ -101,8 +101,8 @@ func RequeuedChild(x *store.Execution) *store.Execution {
 	SetParent(next, parent)
 	KeepPrefix(next, PrefixOf(x))
 	SetSpawnValues(next, SpawnValues(x))
-	if behalf := get[string](x.History, BehalfKey); behalf != "" {
-		_ = next.History.Set(BehalfKey, behalf)
+	if sendersParent := get[string](x.History, BehalfKey); sendersParent != "" {
+		_ = next.History.Set(BehalfKey, sendersParent)
 	}
 	return next
 }

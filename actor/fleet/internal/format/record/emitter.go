@@ -19,15 +19,16 @@ type priorEmitter struct {
 	Status store.Status `json:"status"`
 }
 
-// noteEmitter stores the key of a job that has finished x, if the id's stream may have entries or the job has not succeeded.
-func noteEmitter(x *store.Execution, end JobEnd) {
+// storeEmitter stores the key of a job that has finished x, if the id's stream may have entries or the job has not
+// succeeded.
+func storeEmitter(x *store.Execution, end JobEnd) {
 	if end.MayHaveEmitted || x.Status != store.StatusDone || x.History.Has(priorEmitterKey) {
 		_ = x.History.Set(emitterKey, end.Start.ID)
 	}
 }
 
-// keepPriorEmitter copies the key and status of a finished job into the next job of its id.
-func keepPriorEmitter(next, finished *store.Execution) {
+// copyPriorEmitter copies the key and status of a finished job into the next job of its id.
+func copyPriorEmitter(next, finished *store.Execution) {
 	if key := EmitterOf(finished); key != "" {
 		_ = next.History.Set(priorEmitterKey, priorEmitter{key, finished.Status})
 	}

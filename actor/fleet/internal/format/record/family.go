@@ -45,10 +45,10 @@ func Adopt(x *store.Execution, e *store.InboxEntry) {
 	KeepPrefix(x, PrefixIn(&e.Event))
 	if isChild {
 		SetParent(x, p)
-		keepBehalf(x, &e.Event)
+		copySendersParent(x, &e.Event)
 		SetSpawnValues(x, ValuesOf(&e.Event))
 		if MendsOf(&e.Event) > 0 {
-			_ = x.History.Set(parentTold, true)
+			_ = x.History.Set(parentNotifiedKey, true)
 		}
 	}
 }
@@ -114,12 +114,14 @@ func EndedChild(e *store.Event) string {
 }
 
 // Awaits reports whether x has spawned a child of this definition in a program that handles the ends of such children.
-func Awaits(x *store.Execution, definition string) bool { return x.History.Has(awaits + definition) }
+func Awaits(x *store.Execution, definition string) bool {
+	return x.History.Has(handlesChildEndsPrefix + definition)
+}
 
 // Await records that x has spawned a child of this definition in a program that handles the ends of such children.
 func Await(x *store.Execution, definition string) error {
 	if Awaits(x, definition) {
 		return nil
 	}
-	return x.History.Set(awaits+definition, true)
+	return x.History.Set(handlesChildEndsPrefix+definition, true)
 }

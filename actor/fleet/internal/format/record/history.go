@@ -25,19 +25,19 @@ const (
 	RunVersion      Number = "run_version"        // see [SetRunVersion]
 	StateVersion    Number = "state_version"      // the number of migrations applied to the state
 
-	HaltedByKey      = inboxrow.HaltedBy    // the id of the parked event; for SQL
-	withdrawnParked  = "withdrawn_parked"   // the ids of cancelled events that a replay may give, or has given, a higher number
-	noState          = inboxrow.NoState     // it continued or ended without its first event, so no handler has set its state
-	reusable         = inboxrow.Reusable    // its definition has WithReuse; for processes without the definition
-	parentDefinition = "parent_definition"  // the definition to which its end is sent
-	awaits           = "awaits:"            // followed by a definition: see [Awaits]
-	lastFailure      = inboxrow.LastFailure // it was cancelled while an event was already waiting for OnFailure
-	result           = "result"             // the result for its parent
-	schedulePrefix   = "cron:"              // followed by a timer's name
-	callers          = "quorate_callers"    // the calls that wait for the end of a run
-	runHeader        = inboxrow.RunHeader   // see package runlog
-	runBuffer        = inboxrow.RunBuffer   // see package runlog
-	unreadable       = "unreadable"         // the broken JSON of an execution that was ended
+	HaltedByKey            = inboxrow.HaltedBy    // the id of the parked event; for SQL
+	cancelledParkedKey     = "withdrawn_parked"   // the ids of cancelled events that a replay may give, or has given, a higher number
+	noState                = inboxrow.NoState     // it continued or ended without its first event, so no handler has set its state
+	reusable               = inboxrow.Reusable    // its definition has WithReuse; for processes without the definition
+	parentDefinition       = "parent_definition"  // the definition to which its end is sent
+	handlesChildEndsPrefix = "awaits:"            // followed by a definition: see [Awaits]
+	lastFailure            = inboxrow.LastFailure // it was cancelled while an event was already waiting for OnFailure
+	result                 = "result"             // the result for its parent
+	schedulePrefix         = "cron:"              // followed by a timer's name
+	callers                = "quorate_callers"    // the calls that wait for the end of a run
+	runHeader              = inboxrow.RunHeader   // see package runlog
+	runBuffer              = inboxrow.RunBuffer   // see package runlog
+	unreadable             = "unreadable"         // the broken JSON of an execution that was ended
 )
 
 // get returns the value of a key in o, or the zero value if the key is missing or cannot be decoded.
@@ -81,18 +81,20 @@ func (n Number) Delete(x *store.Execution) { x.History.Delete(string(n)) }
 // stored number, and removes the snapshot that belonged to it.
 func Withdraw(x *store.Execution, upTo int64) {
 	WithdrawnUpTo.Set(x, max(upTo, WithdrawnUpTo.Of(x)))
-	x.History.Delete(withdrawnSnapshot)
+	x.History.Delete(cancelSnapshotKey)
 }
 
 // SetWithdrawnParked replaces the ids of the cancelled events that are parked or were replayed.
 func SetWithdrawnParked(x *store.Execution, ids []string) {
-	x.History.Delete(withdrawnParked)
+	x.History.Delete(cancelledParkedKey)
 	if len(ids) > 0 {
-		_ = x.History.Set(withdrawnParked, ids)
+		_ = x.History.Set(cancelledParkedKey, ids)
 	}
 }
 
-func withdrawnParkedOf(x *store.Execution) []string { return get[[]string](x.History, withdrawnParked) }
+func cancelledParkedOf(x *store.Execution) []string {
+	return get[[]string](x.History, cancelledParkedKey)
+}
 
 // IsWithdrawn reports whether e was cancelled with the execution x. An event that a request to cancel has left to
 // OnFailure counts as cancelled only once x has finished.
@@ -102,7 +104,7 @@ func IsWithdrawn(x *store.Execution, e *store.InboxEntry) bool {
 		return false
 	}
 	isEarlier := SeqOf(e) <= WithdrawnUpTo.Of(x) && !WithdrawnAt(x).Misses(&e.Event)
-	return isEarlier || e.Replayed && slices.Contains(withdrawnParkedOf(x), e.Event.ID)
+	return isEarlier || e.Replayed && slices.Contains(cancelledParkedOf(x), e.Event.ID)
 }
 
 // LeaveToOnFailure prepares x for a commit that cancels all of its events except the one that waits for OnFailure.
@@ -166,15 +168,15 @@ func SetRunBuffer(x *store.Execution, buffer json.RawMessage) error {
 	return x.History.Set(runBuffer, buffer)
 }
 
-// lastShown holds the value that a run showed last, after its result has replaced that value in Context.
-const lastShown = "quorate_shown"
+// lastShownKey holds the value that a run showed last, after its result has replaced that value in Context.
+const lastShownKey = "quorate_shown"
 
 // KeepShown saves the value that a run shows. Call it before the result overwrites Context.
 func KeepShown(run *store.Execution) error {
 	if run.Context.Len() == 0 {
 		return nil
 	}
-	return run.History.Set(lastShown, run.Context)
+	return run.History.Set(lastShownKey, run.Context)
 }
 
 // ShownBy returns the value that a run showed last, or an empty object.
@@ -182,7 +184,7 @@ func ShownBy(run *store.Execution) (shown store.Object, err error) {
 	if run.Status != store.StatusDone {
 		return run.Context, nil
 	}
-	_, err = run.History.Get(lastShown, &shown)
+	_, err = run.History.Get(lastShownKey, &shown)
 	return shown, err
 }
 

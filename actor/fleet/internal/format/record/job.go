@@ -17,11 +17,11 @@ import (
 // want to know later and what a failed job needs to run again. Releases up to 0.4 did not write the record.
 
 const (
-	jobKey     = inboxrow.JobRecord // in History: a [Job]
-	mendsMeta  = "quorate_mends"    // in the Meta of a start: how often its job was mended after it had ended as failed
-	errorsMeta = "quorate_errors"   // in the Meta of a start: the errors that its job had before it was mended
-	sendsMeta  = "quorate_sends"    // in the Meta of a start: the value of [SendsCursor] when its job ended as failed
-	parentTold = "quorate_told_of"  // in History: the parent was notified of an earlier end of this job
+	jobKey            = inboxrow.JobRecord // in History: a [Job]
+	mendsMeta         = "quorate_mends"    // in the Meta of a start: how often its job was mended after it had ended as failed
+	errorsMeta        = "quorate_errors"   // in the Meta of a start: the errors that its job had before it was mended
+	sendsMeta         = "quorate_sends"    // in the Meta of a start: the value of [SendsCursor] when its job ended as failed
+	parentNotifiedKey = "quorate_told_of"  // in History: the parent was notified of an earlier end of this job
 )
 
 const (
@@ -50,8 +50,8 @@ type Job struct {
 	// together with its input.
 	Key  string       `json:"key"`
 	Meta store.Object `json:"meta"`
-	// Due is the time for which a cancelled job was scheduled, in milliseconds since 1970, or 0 if it was due already. It is nil for
-	// other jobs, and for those that a release up to 0.7 has cancelled.
+	// Due is the time for which a cancelled job was scheduled, in milliseconds since 1970, or 0 if it was due already.
+	// It is nil for other jobs, and for those that a release up to 0.7 has cancelled.
 	Due *int64 `json:"due"`
 }
 
@@ -100,7 +100,7 @@ type JobEnd struct {
 // record, so the record omits whatever would make the execution larger than room bytes, or is nested too deeply.
 func KeepJob(x *store.Execution, end JobEnd, room int) {
 	x.History.Delete(jobKey)
-	noteEmitter(x, end)
+	storeEmitter(x, end)
 	room -= len(x.Context.Raw()) + len(x.Error)
 	keep := func(text string) bool {
 		if len(text) > room {
@@ -224,7 +224,7 @@ func SendsIn(start *store.Event) string { return string(get[json.RawMessage](sta
 func MendsOf(start *store.Event) int64 { return get[int64](start.Meta, mendsMeta) }
 
 // WasParentTold reports whether x is a child that runs again after its parent was notified of its failure.
-func WasParentTold(x *store.Execution) bool { return x.History.Has(parentTold) }
+func WasParentTold(x *store.Execution) bool { return x.History.Has(parentNotifiedKey) }
 
 // TellParentAgain lets a child that runs again report its next end too, since its parent may be retried.
-func TellParentAgain(x *store.Execution) { x.History.Delete(parentTold) }
+func TellParentAgain(x *store.Execution) { x.History.Delete(parentNotifiedKey) }

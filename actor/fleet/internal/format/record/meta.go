@@ -12,11 +12,11 @@ import (
 
 // The keys of an event's Meta.
 const (
-	ParentMeta  = "parent"
-	firstMeta   = "quorate_first"
-	traceparent = "traceparent"  // the span that sent it, as W3C Trace Context writes it
-	tracestate  = "tracestate"   // the W3C trace state of that span
-	callMeta    = "quorate_call" // asks for a reply: plainCall or onceCall
+	ParentMeta     = "parent"
+	creatorSeqMeta = "quorate_first"
+	traceparent    = "traceparent"  // the span that sent it, as W3C Trace Context writes it
+	tracestate     = "tracestate"   // the W3C trace state of that span
+	callMeta       = "quorate_call" // asks for a reply: plainCall or onceCall
 
 	TickKey = inboxrow.TickKey // the time for which a tick was scheduled
 )
@@ -49,10 +49,10 @@ func SetTrace(e *store.Event, parent string) error { return SetSpan(e, Span{Pare
 
 // NameFirst stores in a request to cancel the sequence number of the event that creates its execution. That saves a
 // search of the inbox.
-func NameFirst(cancel *store.Event, seq int64) { _ = cancel.Meta.Set(firstMeta, seq) }
+func NameFirst(cancel *store.Event, seq int64) { _ = cancel.Meta.Set(creatorSeqMeta, seq) }
 
 // NamedFirst returns the number that [NameFirst] has set, or 0.
-func NamedFirst(cancel *store.Event) int64 { return get[int64](cancel.Meta, firstMeta) }
+func NamedFirst(cancel *store.Event) int64 { return get[int64](cancel.Meta, creatorSeqMeta) }
 
 // HoldKey makes an event keep a Once key from expiring while it waits. digest is the result of [plan.KeyOfSend].
 func HoldKey(e *store.Event, digest string) { _ = e.Meta.Set(plan.HeldKey, digest) }

@@ -1,6 +1,6 @@
-// Package record is the format in which a fleet stores its executions and events: their names and kinds,
-// the keys of History and Meta, and the phase that follows from them. No other package reads or writes
-// those keys. Stored rows have them, and processes of the newest release share the database, so none of this may change.
+// Package record is the format in which a fleet stores its executions and events: their names and kinds, the keys of
+// History and Meta, and the phase that follows from them. No other package reads or writes those keys. Stored rows have
+// them, and processes of the newest release share the database, so none of this may change.
 package record
 
 import (

@@ -6,8 +6,8 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// A periodic job is one execution with one repeating timer. Either that timer's handler calls the function, or it sends each
-// tick as a job to a second id. A job ends its execution, so it cannot share the id of the schedule.
+// A periodic job is one execution with one repeating timer. Either that timer's handler calls the function, or it sends
+// each tick as a job to a second id. A job ends its execution, so it cannot share the id of the schedule.
 
 // PeriodicTimer is the name of a periodic job's repeating timer.
 const PeriodicTimer = "tick"

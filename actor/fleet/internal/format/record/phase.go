@@ -61,9 +61,9 @@ func Restarted(x *store.Execution) *store.Execution {
 	if WithdrawnUpTo.In(x) {
 		Withdraw(next, WithdrawnUpTo.Of(x))
 		SpareUncommitted(next, WithdrawnAt(x))
-		SetWithdrawnParked(next, withdrawnParkedOf(x))
+		SetWithdrawnParked(next, cancelledParkedOf(x))
 	}
-	keepPriorEmitter(next, x)
+	copyPriorEmitter(next, x)
 	MarkReusable(next)
 	return next
 }
@@ -111,7 +111,7 @@ func TakeNoState(x *store.Execution) bool { return HasNoState(x) && x.History.De
 func Suspend(x *store.Execution) {
 	x.Status = store.StatusSuspended
 	x.History.Delete(HaltedByKey)
-	forgetHoldUp(x)
+	clearHoldUpError(x)
 	KeepUnstarted(x)
 }
 
@@ -205,7 +205,8 @@ func ParkRun(x *store.Execution, e *store.InboxEntry) {
 	}
 }
 
-// WasParkedAsRun reports whether a run was parked and has not been resumed. That includes a run that has no journal yet.
+// WasParkedAsRun reports whether a run was parked and has not been resumed. That includes a run that has no journal
+// yet.
 func WasParkedAsRun(x *store.Execution) bool { return x.History.Has(runParkedBy) }
 
 // RunParkedBy returns the id of the event that has parked a run which is suspended, or "".

@@ -54,12 +54,12 @@ const (
 	VersionMark = facts.VersionMark
 )
 
-// stepLength is the maximum length of a step's name in a position.
-const stepLength = 100
+// maxStepLength is the maximum length of a step's name in a position.
+const maxStepLength = 100
 
 // IsAt reports whether step is the name of p's step, either in full or shortened as in a position.
 func (p Position) IsAt(step string) bool {
-	return step == p.Step || errortext.Storable(step, stepLength) == p.Step
+	return step == p.Step || errortext.Storable(step, maxStepLength) == p.Step
 }
 
 // IsHoldUp reports whether text is the error of a run that is held up, and not an application's error with the same
@@ -89,12 +89,12 @@ func SetPosition(x *store.Execution, p Position) {
 	case p.State == "", x.Status != store.StatusRunning:
 		return
 	}
-	p.Step = errortext.Storable(p.Step, stepLength)
+	p.Step = errortext.Storable(p.Step, maxStepLength)
 	path := append(append(make([]byte, 0, 96), '/'), url.PathEscape(p.Step)...)
 	number := func(name string, n int64) { path = strconv.AppendInt(append(path, name...), n, 10) }
 	path = append(append(path, facts.StateMark...), p.State...)
 	number(";since=", p.Since.Unix())
-	forgetHoldUp(x)
+	clearHoldUpError(x)
 	if p.State.HoldsUp() {
 		number(";failed=", int64(p.Failed))
 		number(";left=", int64(p.Left))
@@ -104,7 +104,7 @@ func SetPosition(x *store.Execution, p Position) {
 	x.ActivePath = string(path)
 }
 
-func forgetHoldUp(x *store.Execution) {
+func clearHoldUpError(x *store.Execution) {
 	if !x.Status.Finished() && strings.HasPrefix(x.Error, HeldUp) {
 		x.Error = ""
 	}

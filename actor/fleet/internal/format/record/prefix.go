@@ -9,8 +9,8 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// Work that was enqueued under a prefix stores it, since the prefix is also the scope of subjects and keys. Releases up to 0.6
-// did not write the key.
+// Work that was enqueued under a prefix stores it, since the prefix is also the scope of subjects and keys. Releases up
+// to 0.6 did not write the key.
 
 const prefixKey = inboxrow.PrefixKey
 

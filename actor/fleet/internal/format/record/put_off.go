@@ -9,7 +9,7 @@ import (
 // An event is deferred if it is for the next run of an id whose cancelled run has not ended.
 
 const (
-	putOffMeta   = "quorate_put_off"
+	deferredMeta = "quorate_put_off"
 	firstDueMeta = "quorate_first_due"      // in milliseconds since 1970
 	nextRunWaits = "quorate_next_run_waits" // in the History of the cancelled run
 )
@@ -23,16 +23,16 @@ func NextRunWaits(x *store.Execution) bool { return x.History.Has(nextRunWaits) 
 // PutOff returns the send that puts e back into the inbox, due at until. A request to cancel still treats it as the
 // same event.
 func PutOff(e store.InboxEntry, until time.Time) store.Send {
-	_ = e.Event.Meta.Set(putOffMeta, true)
+	_ = e.Event.Meta.Set(deferredMeta, true)
 	return sendAgain(e, until)
 }
 
 // IsPutOff reports whether an event was sent by [PutOff].
-func IsPutOff(e *store.Event) bool { return e.Meta.Has(putOffMeta) }
+func IsPutOff(e *store.Event) bool { return e.Meta.Has(deferredMeta) }
 
 // Release undoes [PutOff]. It returns the send that puts e back into the inbox at the place of the past time at.
 func Release(e store.InboxEntry, at time.Time) store.Send {
-	e.Event.Meta.Delete(putOffMeta)
+	e.Event.Meta.Delete(deferredMeta)
 	return sendAgain(e, at)
 }
 

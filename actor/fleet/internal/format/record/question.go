@@ -8,8 +8,8 @@ import (
 
 // The keys in the Meta of a call that a run is to answer.
 const (
-	questionMeta = "quorate_question"
-	heldMeta     = "quorate_held_until" // in milliseconds since 1970
+	questionMeta      = "quorate_question"
+	deferredUntilMeta = "quorate_held_until" // in milliseconds since 1970
 )
 
 // MarkQuestion marks a call as a question, so that a workflow that has not declared its kind does not treat it as a
@@ -23,16 +23,16 @@ func IsQuestion(e *store.Event) bool { return e.Meta.Has(questionMeta) }
 // still treat it as the same event.
 func Hold(e store.InboxEntry, until time.Time) store.Send {
 	MarkQuestion(&e.Event)
-	_ = e.Event.Meta.Set(heldMeta, until.UnixMilli())
+	_ = e.Event.Meta.Set(deferredUntilMeta, until.UnixMilli())
 	return sendAgain(e, until)
 }
 
 // HeldUntil returns the time that [Hold] was last given for an event, or zero.
 func HeldUntil(e *store.Event) time.Time {
-	if !e.Meta.Has(heldMeta) {
+	if !e.Meta.Has(deferredUntilMeta) {
 		return time.Time{}
 	}
-	return time.UnixMilli(get[int64](e.Meta, heldMeta))
+	return time.UnixMilli(get[int64](e.Meta, deferredUntilMeta))
 }
 
 // HasKey reports whether a call has a key, so that its reply is stored for repetitions of the call.

@@ -16,8 +16,8 @@ import (
 
 // These keys of History each hold a cutoff.
 const (
-	withdrawnSnapshot = "withdrawn_snapshot"
-	joinedSnapshot    = "joined_snapshot"
+	cancelSnapshotKey = "withdrawn_snapshot"
+	joinedSnapshotKey = "joined_snapshot"
 )
 
 // Snapshot records which transactions had ended at some moment. It is empty if that is unknown or not needed.
@@ -75,22 +75,22 @@ func (s Snapshot) Misses(e *store.Event) bool {
 // SpareUncommitted stores the snapshot of a cancellation, so that the events which the snapshot misses are not
 // cancelled. Call it after [Withdraw], whose number it reads.
 func SpareUncommitted(x *store.Execution, s Snapshot) {
-	setCutoff(x, withdrawnSnapshot, cutoff{WithdrawnUpTo.Of(x), s})
+	setCutoff(x, cancelSnapshotKey, cutoff{WithdrawnUpTo.Of(x), s})
 }
 
 // WithdrawnAt returns the snapshot of the cancellation that has cancelled x's events, or "".
 func WithdrawnAt(x *store.Execution) Snapshot {
-	return snapshotFor(x, withdrawnSnapshot, WithdrawnUpTo.Of(x))
+	return snapshotFor(x, cancelSnapshotKey, WithdrawnUpTo.Of(x))
 }
 
 // SetJoinedAt records the snapshot at the end of a run that the starts up to a number have joined.
 func SetJoinedAt(run *store.Execution, upTo int64, s Snapshot) {
-	setCutoff(run, joinedSnapshot, cutoff{upTo, s})
+	setCutoff(run, joinedSnapshotKey, cutoff{upTo, s})
 }
 
 // JoinedAt returns the snapshot that [SetJoinedAt] has recorded for the same number, or "".
 func JoinedAt(run *store.Execution, upTo int64) Snapshot {
-	return snapshotFor(run, joinedSnapshot, upTo)
+	return snapshotFor(run, joinedSnapshotKey, upTo)
 }
 
 // setCutoff stores c under key, or removes the key if c has no snapshot.

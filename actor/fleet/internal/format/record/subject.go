@@ -12,8 +12,8 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// Work that is enqueued for a subject has the id PREFIX DEFINITION:SUBJECT. All senders must derive the same id, so this
-// format must not change.
+// Work that is enqueued for a subject has the id PREFIX DEFINITION:SUBJECT. All senders must derive the same id, so
+// this format must not change.
 
 const (
 	// subjectMeta is in the Meta of a start that was stored because its subject was free.
@@ -24,7 +24,8 @@ const (
 	hashMark = "%23"
 )
 
-// A slash would put the work into another group of a limit, and a colon in a definition's name could make two ids equal.
+// A slash would put the work into another group of a limit, and a colon in a definition's name could make two ids
+// equal.
 var (
 	subjectEscaper    = strings.NewReplacer("%", "%25", "/", "%2F")
 	definitionEscaper = strings.NewReplacer("%", "%25", "/", "%2F", ":", "%3A")

@@ -10,31 +10,31 @@ import (
 // restart the run. A failed run therefore records the calls with a key to which it has replied.
 
 const (
-	told    = "quorate_told" // in History: those calls, with the expiry of their replies in milliseconds since 1970
-	maxTold = 1000
+	failureRepliesKey = "quorate_told" // in History: those calls, with the expiry of their replies in milliseconds since 1970
+	maxFailureReplies = 1000
 )
 
 // RememberFailureReplies records the replies that report a run's failure, and reports whether it has recorded any. It
 // omits replies that expire too soon to belong to a call with a key.
-func RememberFailureReplies(x *store.Execution, replies []store.Reply) (noted bool) {
+func RememberFailureReplies(x *store.Execution, replies []store.Reply) (recorded bool) {
 	if x.Status != store.StatusFailed || x.ParentID != "" || !IsRun(x) {
 		return false
 	}
 	all := Told(x)
 	for _, r := range replies {
-		if len(all) < maxTold && time.Until(r.Expires) > ReplyLife {
-			all[r.CallID], noted = r.Expires.UnixMilli(), true
+		if len(all) < maxFailureReplies && time.Until(r.Expires) > ReplyLife {
+			all[r.CallID], recorded = r.Expires.UnixMilli(), true
 		}
 	}
-	if noted {
-		_ = x.History.Set(told, all)
+	if recorded {
+		_ = x.History.Set(failureRepliesKey, all)
 	}
-	return noted
+	return recorded
 }
 
 // Told returns the expiries of the replies that [RememberFailureReplies] has recorded, by call id.
 func Told(x *store.Execution) map[string]int64 {
-	all := get[map[string]int64](x.History, told)
+	all := get[map[string]int64](x.History, failureRepliesKey)
 	if all == nil {
 		return make(map[string]int64)
 	}
@@ -43,7 +43,7 @@ func Told(x *store.Execution) map[string]int64 {
 
 // AwaitAgain makes the calls from [Told] wait for the next end of the run.
 func AwaitAgain(x *store.Execution, calls map[string]int64) error {
-	x.History.Delete(told)
+	x.History.Delete(failureRepliesKey)
 	if len(calls) == 0 {
 		return nil
 	}

@@ -8,7 +8,7 @@ import "github.com/quorate/quorate/store"
 
 const (
 	withdrawsMeta = "quorate_withdraws" // in the Meta of a withdrawal: the id of the call
-	onlyCall      = "quorate_only_call" // in the History of a run: the call of another run that began it, until a start joins it
+	onlyCallKey   = "quorate_only_call" // in the History of a run: the call of another run that began it, until a start joins it
 )
 
 // MarkWithdrawal turns a request to cancel into the withdrawal of one call.
@@ -38,15 +38,15 @@ func NoteStart(x *store.Execution, start *store.Event, begun bool) {
 	_, byRun := CallingRunOf(start)
 	switch {
 	case !begun && byRun:
-		_ = x.History.Set(onlyCall, start.ID)
+		_ = x.History.Set(onlyCallKey, start.ID)
 	case !ServesOnly(x, start.ID):
-		x.History.Delete(onlyCall)
+		x.History.Delete(onlyCallKey)
 	}
 }
 
 // ServesOnly reports whether a run was begun by this call from another run, and nobody else has started it since.
 func ServesOnly(x *store.Execution, callID string) bool {
-	return callID != "" && get[string](x.History, onlyCall) == callID && len(get[Callers](x.History, callers)) <= 1
+	return callID != "" && get[string](x.History, onlyCallKey) == callID && len(get[Callers](x.History, callers)) <= 1
 }
 
 // IsHaltedByCall is [IsHaltedBy] for the call of a run, whose event has the call's id and may be gone.

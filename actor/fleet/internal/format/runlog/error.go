@@ -65,12 +65,12 @@ func (e *Error) collect(err error) {
 
 func (e *Error) add(text string) {
 	if len(e.Causes) < maxCauses && !e.has(text) {
-		e.Causes = append(e.Causes, cut(text, maxCause))
+		e.Causes = append(e.Causes, truncate(text, maxCause))
 	}
 }
 
 func (e *Error) has(text string) bool {
-	return e.Text == text || slices.Contains(e.Causes, cut(text, maxCause))
+	return e.Text == text || slices.Contains(e.Causes, truncate(text, maxCause))
 }
 
 func (e *Error) Error() string { return e.Text }
@@ -82,7 +82,7 @@ func (e *Error) Is(target error) bool {
 	if slices.Contains(outcomes, target) {
 		return false
 	}
-	return ok && e.has(text) || e.isByMethod(target)
+	return ok && e.has(text) || e.matchesByIsMethod(target)
 }
 
 // textOf returns the text of target, and false if its Error method panics. That can happen with a target such as
@@ -108,13 +108,13 @@ func (e *Error) Learn(target error) *Error {
 	if !onlyOriginalMatches {
 		return nil
 	}
-	wiser := *e
-	wiser.Causes = append(slices.Clip(e.Causes), cut(text, maxCause))
-	return &wiser
+	extended := *e
+	extended.Causes = append(slices.Clip(e.Causes), truncate(text, maxCause))
+	return &extended
 }
 
-// cut makes text storable, and shortens it to limit bytes.
-func cut(text string, limit int) string {
+// truncate makes text storable, and shortens it to limit bytes.
+func truncate(text string, limit int) string {
 	if text = storable(text); len(text) > limit {
 		return strings.ToValidUTF8(text[:limit-3], "") + "..."
 	}

@@ -84,7 +84,8 @@ type Header struct {
 	LoggedAll  bool `json:"logged_all,omitempty"`
 	// Version is the version from flow.WithVersion, or 0. It is stored under a key of its own.
 	Version int `json:"-"`
-	// IsLenient is true if a release up to 0.12 has begun the journal without a version, so that a replay may skip entries.
+	// IsLenient is true if a release up to 0.12 has begun the journal without a version, so that a replay may skip
+	// entries.
 	IsLenient bool `json:"-"`
 	// Position is stored in the execution's ActivePath, and is not read back.
 	Position record.Position `json:"-"`
@@ -235,7 +236,8 @@ type Entry struct {
 // Open reports whether the entry has not ended.
 func (e *Entry) Open() bool { return e.State == Waiting || e.State == Running || e.State == Parked }
 
-// IsUnanswered reports whether an entry is a call that may yet take effect, although its future may have been cancelled.
+// IsUnanswered reports whether an entry is a call that may yet take effect, although its future may have been
+// cancelled.
 func (e *Entry) IsUnanswered() bool {
 	wasSent := e.Kind == Call && e.Event != ""
 	mayTakeEffect := e.State == Running || e.Withdrawn && !e.Settled
@@ -351,9 +353,9 @@ func BaseName(name string) string {
 	return name
 }
 
-// KeyPrefix returns what the idempotency keys of a run begin with; an entry's name follows.
-// Other services store these keys, so this must never change. It is the first 16 bytes of the SHA-256 of
-// definition, id and start event's id, separated by NUL, in hexadecimal, and a slash. A child's id follows from its key.
+// KeyPrefix returns what the idempotency keys of a run begin with; an entry's name follows. Other services store these
+// keys, so this must never change. It is the first 16 bytes of the SHA-256 of definition, id and start event's id,
+// separated by NUL, in hexadecimal, and a slash. A child's id follows from its key.
 func KeyPrefix(definition, id, start string) string {
 	sum := sha256.Sum256([]byte(definition + "\x00" + id + "\x00" + start))
 	return hex.EncodeToString(sum[:16]) + "/"

@@ -50,14 +50,14 @@ func (e *Error) collectTyped(err error) {
 
 // addTyped adds t to e.Typed, unless that would exceed a limit.
 func (e *Error) addTyped(t Typed) {
-	bytes, most := len(t.Value), maxTyped
-	for _, kept := range e.Typed {
-		bytes += len(kept.Value)
-		if kept.Type == t.Type {
-			most = maxRepeated
+	bytes, limit := len(t.Value), maxTyped
+	for _, stored := range e.Typed {
+		bytes += len(stored.Value)
+		if stored.Type == t.Type {
+			limit = maxRepeated
 		}
 	}
-	if len(e.Typed) < most && bytes <= maxTypedBytes {
+	if len(e.Typed) < limit && bytes <= maxTypedBytes {
 		e.Typed = append(e.Typed, t)
 	}
 }
@@ -102,7 +102,7 @@ func newTyped(err error) (t Typed, ok bool) {
 	t = Typed{Type: typeName(reflect.TypeOf(err)), Wrapped: make(map[string]*Error)}
 	for name, field := range errorFields(data.Elem()) {
 		if inner, ok := field.Interface().(error); ok {
-			t.Wrapped[name] = &Error{Text: cut(inner.Error(), maxCause)}
+			t.Wrapped[name] = &Error{Text: truncate(inner.Error(), maxCause)}
 			t.Wrapped[name].collect(inner)
 			field.SetZero()
 		}
@@ -162,8 +162,8 @@ func (e *Error) HasLost(of reflect.Type) bool {
 	return e.original != nil && !e.As(reflect.New(of).Interface()) && errors.As(e.original, reflect.New(of).Interface())
 }
 
-// isByMethod rebuilds a cause of the target's type, and reports whether its Is method matches the target.
-func (e *Error) isByMethod(target error) bool {
+// matchesByIsMethod rebuilds a cause of the target's type, and reports whether its Is method matches the target.
+func (e *Error) matchesByIsMethod(target error) bool {
 	v, found := e.rebuild(reflect.TypeOf(target))
 	if !found {
 		return false

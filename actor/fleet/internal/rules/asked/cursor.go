@@ -47,7 +47,7 @@ func (l *Ledger) Cover(name string, in *Memo) ([]Item, error) {
 	}
 	c := l.cursors[name]
 	c.unstored = append(c.unstored, l.inOrder(l.cover(c, g, g.within(in)))...)
-	return slices.Clip(c.unstored), failureAmong(c.unstored)
+	return slices.Clip(c.unstored), firstFailure(c.unstored)
 }
 
 // Stored records that the items which [Ledger.Cover] last returned for a name are saved.
@@ -65,7 +65,7 @@ func (l *Ledger) cover(c *cursor, by *goroutine, in *Memo) (covered []*entry) {
 	for _, e := range page {
 		isOwn := e.by == by || e.by == nil
 		switch {
-		case e.memo.runsBeside(in):
+		case e.memo.runsConcurrentlyWith(in):
 			c.waiting = append(c.waiting, e)
 			continue
 		case !isOwn && !e.by.descendsFrom(by) && e.by.hasOnlyOtherCursors(c.name):

@@ -22,30 +22,30 @@ type Ledger struct {
 
 type entry struct {
 	Item
-	by       *goroutine // nil before the first checkpoint
-	memo     *Memo      // the Memo in whose function it was added, or nil
-	restored bool
-	rank     int  // its position among the step's requests
-	twinned  bool // a request of this attempt was treated as a duplicate of this child
+	by           *goroutine // nil before the first checkpoint
+	memo         *Memo      // the Memo in whose function it was added, or nil
+	restored     bool
+	rank         int  // its position among the step's requests
+	hasDuplicate bool // a request of this attempt was treated as a duplicate of this child
 }
 
 // tracking is the state that a log needs once its attempt uses checkpoints.
 type tracking struct {
-	attempt    int64
-	goroutines map[string]*goroutine
-	memos      map[string]*Memo
-	cursors    map[string]*cursor
-	pages      int
-	pastPages  int // the number of pages of earlier attempts
-	early      int // the number of entries before the first Recall
-	outermost  positions
-	openers    []string // the digests that [Ledger.Opened] has recorded
+	attempt           int64
+	goroutines        map[string]*goroutine
+	memos             map[string]*Memo
+	cursors           map[string]*cursor
+	pages             int
+	pastPages         int // the number of pages of earlier attempts
+	early             int // the number of entries before the first Recall
+	outermost         positions
+	firstEntryDigests []string // the digests that [Ledger.Opened] has recorded
 
-	reserved map[string]bool // the ids of the events that are saved in checkpoints
-	taken    map[string]bool // the ids of the events in the step
-	children map[string]bool // the ids of the children in the step
-	restored map[identity]*entry
-	doubted  map[string][]*entry // restored children that the code may ask for again, by content
+	reserved           map[string]bool // the ids of the events that are saved in checkpoints
+	taken              map[string]bool // the ids of the events in the step
+	children           map[string]bool // the ids of the children in the step
+	restored           map[identity]*entry
+	possibleDuplicates map[string][]*entry // restored children that the code may ask for again, by content
 
 	pending []*entry // restored, and not in the step yet
 	applied []*entry // in the step, in its order
@@ -61,7 +61,7 @@ func (l *Ledger) Track(stored []Item, pastPages int) {
 		attempt: time.Now().UnixMicro(), pastPages: pastPages, outermost: positions{},
 		goroutines: map[string]*goroutine{}, memos: map[string]*Memo{}, cursors: map[string]*cursor{},
 		reserved: map[string]bool{}, taken: map[string]bool{}, children: map[string]bool{},
-		restored: map[identity]*entry{}, doubted: map[string][]*entry{},
+		restored: map[identity]*entry{}, possibleDuplicates: map[string][]*entry{},
 	}
 	for i := range stored {
 		l.attempt = max(l.attempt, stored[i].Attempt+1)
@@ -128,7 +128,7 @@ func (l *Ledger) Restore(items []Item, in *Memo) {
 }
 
 func (l *Ledger) restore(items []Item, by *goroutine, in *Memo) {
-	var fresh []*entry
+	var added []*entry
 	for _, item := range items {
 		// A second entry for the same item lets the enclosing checkpoints save it too.
 		e := &entry{Item: item, by: by, memo: in, restored: true}
@@ -141,12 +141,12 @@ func (l *Ledger) restore(items []Item, by *goroutine, in *Memo) {
 		}
 		l.restored[item.identity()] = e
 		l.reserved[item.Event.ID] = true
-		fresh = append(fresh, e)
+		added = append(added, e)
 		if item.Kind == Child && item.Standing != Skipped {
-			l.doubted[item.content()] = append(l.doubted[item.content()], e)
+			l.possibleDuplicates[item.content()] = append(l.possibleDuplicates[item.content()], e)
 		}
 	}
-	l.pending = merge(l.pending, fresh)
+	l.pending = merge(l.pending, added)
 	for i, e := range l.pending {
 		e.rank = len(l.applied) + i
 	}
@@ -216,7 +216,7 @@ func (t *tracking) renumberIfTaken(e *entry) {
 func (l *Ledger) MayHaveTwins() bool {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	return l.tracking != nil && len(l.doubted) > 0
+	return l.tracking != nil && len(l.possibleDuplicates) > 0
 }
 
 // Twin treats a request for a child as a repetition of a restored one, if it may be, and returns the restored child's
@@ -224,25 +224,25 @@ func (l *Ledger) MayHaveTwins() bool {
 func (l *Ledger) Twin(r Request, in *Memo) (id string, found bool) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	twin := l.twinOf(r)
-	if twin == nil {
+	duplicate := l.matchDuplicate(r)
+	if duplicate == nil {
 		return "", false
 	}
-	l.add(*twin, in)
-	return twin.Event.Execution, true
+	l.add(*duplicate, in)
+	return duplicate.Event.Execution, true
 }
 
-func (t *tracking) twinOf(r Request) *Request {
-	candidates := t.doubted[r.content()]
+func (t *tracking) matchDuplicate(r Request) *Request {
+	candidates := t.possibleDuplicates[r.content()]
 	if len(candidates) == 0 {
 		return nil
 	}
 	first := candidates[0]
 	isAnother := func(e *entry) bool { return e.Event.Execution != first.Event.Execution }
-	if first.twinned || slices.ContainsFunc(candidates, isAnother) {
+	if first.hasDuplicate || slices.ContainsFunc(candidates, isAnother) {
 		return nil
 	}
-	first.twinned = true
+	first.hasDuplicate = true
 	return new(first.Request)
 }
 
@@ -279,7 +279,7 @@ func (l *Ledger) Close() Account {
 	for i, e := range l.applied {
 		items[i] = &e.Item
 	}
-	c := takeCensus(items, l.attempt)
+	c := indexRequests(items, l.attempt)
 	repeated := c.repetitions()
 	for _, item := range items {
 		if repeated[item] {
@@ -288,6 +288,6 @@ func (l *Ledger) Close() Account {
 			a.Requests = append(a.Requests, &item.Request)
 		}
 	}
-	a.Doubted = c.doubted(repeated, l.pages, l.pastPages)
+	a.Doubted = c.possibleRepetition(repeated, l.pages, l.pastPages)
 	return a
 }

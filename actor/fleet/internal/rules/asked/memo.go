@@ -37,9 +37,9 @@ func (m *Memo) isWithin(outer *Memo) bool {
 	return outer == nil
 }
 
-// runsBeside reports whether m, or a Memo that encloses m, is still running and does not enclose other. Both may be
-// nil.
-func (m *Memo) runsBeside(other *Memo) bool {
+// runsConcurrentlyWith reports whether m, or a Memo that encloses m, is still running and does not enclose other. Both
+// may be nil.
+func (m *Memo) runsConcurrentlyWith(other *Memo) bool {
 	for ; m != nil; m = m.parent {
 		if m.running && !other.isWithin(m) {
 			return true
@@ -86,7 +86,7 @@ func (l *Ledger) Keep(m *Memo) ([]Item, error) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	m.leave()
-	var kept []*entry
+	var saved []*entry
 	for _, e := range l.entries[m.from:] {
 		switch {
 		case e.memo.isWithin(m):
@@ -100,29 +100,29 @@ func (l *Ledger) Keep(m *Memo) ([]Item, error) {
 		default:
 			continue
 		}
-		kept = append(kept, e)
+		saved = append(saved, e)
 	}
 	// Code that has checked for the result may skip more than the function.
 	if c := l.cursors[m.name]; c != nil {
-		kept = append(kept, l.cover(c, m.by, m.parent)...)
-		l.positionsIn(m.parent).forget(m.by, m.name)
+		saved = append(saved, l.cover(c, m.by, m.parent)...)
+		l.positionsIn(m.parent).undoMiss(m.by, m.name)
 	}
-	items := l.inOrder(kept)
-	return items, failureAmong(items)
+	items := l.inOrder(saved)
+	return items, firstFailure(items)
 }
 
 // mayHaveStarted reports whether m's function may have started the goroutine that has made the request e without m's
 // context.
 func (m *Memo) mayHaveStarted(e *entry) bool {
-	if !e.by.descendsFrom(m.by) || e.memo.runsBeside(m) {
+	if !e.by.descendsFrom(m.by) || e.memo.runsConcurrentlyWith(m) {
 		return false
 	}
 	hasOwnCheckpoints := e.by.hadMemo || len(e.by.cursors) > 0
 	return !hasOwnCheckpoints || e.Standing != Outside
 }
 
-// failureAmong returns the error of the first request that has failed, or nil.
-func failureAmong(items []Item) error {
+// firstFailure returns the error of the first request that has failed, or nil.
+func firstFailure(items []Item) error {
 	for i := range items {
 		if items[i].Kind == Failed {
 			return items[i].Err

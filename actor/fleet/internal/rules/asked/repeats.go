@@ -76,24 +76,24 @@ func (i *Item) page() page { return page{i.Attempt, i.Page} }
 // usage is what is known of the requests of one shape.
 type usage struct {
 	perPage map[page]int
-	// least is the smallest count among the pages that certainly belong to the loop, or 0 if none of them has this
-	// shape.
-	least int
+	// minPerLoopPage is the smallest count among the pages that certainly belong to the loop, or 0 if none of them has
+	// this shape.
+	minPerLoopPage int
 	// recurs is true if one attempt has made an identical request twice. Equal requests then prove little.
 	recurs bool
 }
 
-// census groups the requests of all attempts by shape and by content.
-type census struct {
-	last   int64 // the attempt that has succeeded
-	items  []*Item
-	equals [][]*Item // by content, in the order of items
-	usages map[*Item]*usage
-	places map[*Item]int // each item's position within its page
+// requestIndex groups the requests of all attempts by shape and by content.
+type requestIndex struct {
+	last           int64 // the attempt that has succeeded
+	items          []*Item
+	equals         [][]*Item // by content, in the order of items
+	usages         map[*Item]*usage
+	positionInPage map[*Item]int // each item's position within its page
 }
 
-func takeCensus(items []*Item, last int64) *census {
-	c := &census{last: last, items: items, usages: map[*Item]*usage{}, places: map[*Item]int{}}
+func indexRequests(items []*Item, last int64) *requestIndex {
+	c := &requestIndex{last: last, items: items, usages: map[*Item]*usage{}, positionInPage: map[*Item]int{}}
 	shapes, contents, sizes := map[string]*usage{}, map[string]int{}, map[page]int{}
 	for _, item := range items {
 		shape, content := item.shape(), item.content()
@@ -103,7 +103,7 @@ func takeCensus(items []*Item, last int64) *census {
 		c.usages[item] = shapes[shape]
 		shapes[shape].perPage[item.page()]++
 		if item.Standing == Opening || item.Standing == Outside {
-			c.places[item] = sizes[item.page()]
+			c.positionInPage[item] = sizes[item.page()]
 			sizes[item.page()]++
 		}
 		if _, known := contents[content]; !known {
@@ -115,8 +115,8 @@ func takeCensus(items []*Item, last int64) *census {
 	for _, item := range items {
 		u := c.usages[item]
 		isOfLoop := item.Standing == Skipped && item.Page > 0
-		if n := u.perPage[item.page()]; isOfLoop && (u.least == 0 || n < u.least) {
-			u.least = n
+		if n := u.perPage[item.page()]; isOfLoop && (u.minPerLoopPage == 0 || n < u.minPerLoopPage) {
+			u.minPerLoopPage = n
 		}
 	}
 	for _, equals := range c.equals {
@@ -144,7 +144,7 @@ func hasStanding(s Standing) func(*Item) bool {
 }
 
 // repetitions returns the requests that only repeat one of another attempt.
-func (c *census) repetitions() map[*Item]bool {
+func (c *requestIndex) repetitions() map[*Item]bool {
 	repeated := map[*Item]bool{}
 	for _, equals := range c.equals {
 		if !c.areOneRequest(equals) {
@@ -161,11 +161,11 @@ func (c *census) repetitions() map[*Item]bool {
 }
 
 // areOneRequest reports whether equal requests are really one request that several attempts have made.
-func (c *census) areOneRequest(equals []*Item) bool {
+func (c *requestIndex) areOneRequest(equals []*Item) bool {
 	first, u := equals[0], c.usages[equals[0]]
 	differsInTime := func(i *Item) bool { return !haveSameTimes(first, i) }
-	standsElsewhere := func(i *Item) bool {
-		return i.Standing != Early && first.Standing != Early && c.places[i] != c.places[first]
+	hasOtherPosition := func(i *Item) bool {
+		return i.Standing != Early && first.Standing != Early && c.positionInPage[i] != c.positionInPage[first]
 	}
 	isUnread := func(i *Item) bool { return i.Unread }
 	opening := slices.IndexFunc(equals, hasStanding(Opening))
@@ -182,18 +182,18 @@ func (c *census) areOneRequest(equals []*Item) bool {
 		return !u.recurs
 	case slices.ContainsFunc(equals, hasStanding(Early)) && !slices.ContainsFunc(equals, isUnread):
 		return false
-	case opening < 0, u.recurs && slices.ContainsFunc(equals, standsElsewhere):
+	case opening < 0, u.recurs && slices.ContainsFunc(equals, hasOtherPosition):
 		return false
 	}
 	// Without the request, the first page must still have as many of this shape as the smallest of the other pages.
-	return u.perPage[equals[opening].page()] > u.least
+	return u.perPage[equals[opening].page()] > u.minPerLoopPage
 }
 
-func (c *census) isOfLast(i *Item) bool { return i.Attempt == c.last }
+func (c *requestIndex) isOfLast(i *Item) bool { return i.Attempt == c.last }
 
-// doubted returns a request that takes effect although it may repeat a request of an earlier attempt, or nil. pages is
-// how often the last attempt has moved a cursor, and pastPages how often the earlier attempts have.
-func (c *census) doubted(repeated map[*Item]bool, pages, pastPages int) *Request {
+// possibleRepetition returns a request that takes effect although it may repeat a request of an earlier attempt, or
+// nil. pages is how often the last attempt has moved a cursor, and pastPages how often the earlier attempts have.
+func (c *requestIndex) possibleRepetition(repeated map[*Item]bool, pages, pastPages int) *Request {
 	// A request before the last attempt's first cursor may repeat a request from any page of an earlier attempt.
 	mayRepeat := func(i *Item) bool {
 		isOpening := i.Standing == Opening || i.Standing == Outside && pages == 0
@@ -221,7 +221,7 @@ func (c *census) doubted(repeated map[*Item]bool, pages, pastPages int) *Request
 	hasLaterPages := pages+pastPages > len(openedBy)
 	for _, item := range c.items {
 		u := c.usages[item]
-		isOnlyInOpenings := pastOpenings[u] && u.least == 0
+		isOnlyInOpenings := pastOpenings[u] && u.minPerLoopPage == 0
 		if hasLaterPages && isOnlyInOpenings && item.Kind != Entry && mayRepeat(item) {
 			return &item.Request
 		}

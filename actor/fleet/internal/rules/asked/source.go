@@ -5,8 +5,8 @@ import (
 	"strconv"
 )
 
-// Readers of a stream drop the entries of a key when another attempt emits under that key. So each stretch of work
-// that is repeated or skipped as a whole needs a key of its own: the function of a Memo, and each page between two cursors.
+// Readers of a stream drop the entries of a key when another attempt emits under that key. So each stretch of work that
+// is repeated or skipped as a whole needs a key of its own: the function of a Memo, and each page between two cursors.
 
 // position is how far code has advanced through its cursors. The zero value precedes all cursors.
 type position struct {
@@ -71,9 +71,9 @@ func (l *Ledger) Miss(name string, in *Memo) {
 	all[g] = next
 }
 
-// forget undoes the miss of a name that has turned out to be a Memo's. That puts g at the position of a retry, which
+// undoMiss undoes the miss of a name that has turned out to be a Memo's. That puts g at the position of a retry, which
 // will find the Memo's result.
-func (all positions) forget(g *goroutine, name string) {
+func (all positions) undoMiss(g *goroutine, name string) {
 	own := all[g]
 	if own == nil || !slices.Contains(own.missed, name) {
 		return
@@ -143,10 +143,10 @@ func (l *Ledger) source(in *Memo) (s Source, p *position) {
 func (l *Ledger) Opened(digest string, in *Memo) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	isFirst := len(l.openers) == 0
-	isRecurrence := len(l.openers) == 1 && l.openers[0] == digest
+	isFirst := len(l.firstEntryDigests) == 0
+	isRecurrence := len(l.firstEntryDigests) == 1 && l.firstEntryDigests[0] == digest
 	if isFirst || isRecurrence {
-		l.openers = append(l.openers, digest)
+		l.firstEntryDigests = append(l.firstEntryDigests, digest)
 		l.add(Request{Kind: Entry, Value: digest}, in)
 	}
 }

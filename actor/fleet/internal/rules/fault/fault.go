@@ -15,7 +15,8 @@ import (
 	"github.com/quorate/quorate/internal/base/errortext"
 )
 
-// The first two are exported by package fleet. Package record has the errors by whose texts stored events are recognized.
+// The first two are exported by package fleet. Package record has the errors by whose texts stored events are
+// recognized.
 var (
 	ErrTimeout = errors.New("fleet: the handler has run for too long")
 	ErrStopped = errors.New("fleet: this process gives the execution back")

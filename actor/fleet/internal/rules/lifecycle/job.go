@@ -58,7 +58,8 @@ func NextJob(definition string, x *store.Execution, waiting []store.InboxEntry, 
 	return next
 }
 
-// IsOpenJob reports whether an event is the start of a job that has not ended. x is what is stored under its id, or nil.
+// IsOpenJob reports whether an event is the start of a job that has not ended. x is what is stored under its id, or
+// nil.
 func IsOpenJob(x *store.Execution, e *store.InboxEntry) bool {
 	switch {
 	case !facts.IsStart(e.Event.Kind) && e.Err == nil: // a row that cannot be read has no kind
@@ -98,8 +99,8 @@ func FailuresOf(start *store.InboxEntry) (attempts int, lastError string) {
 	return start.Attempts, lastError
 }
 
-// StackOf returns the stack of the panic after which an event was given up, or "". Its row has the error twice: with the
-// stack for operators, and without it for OnFailure.
+// StackOf returns the stack of the panic after which an event was given up, or "". Its row has the error twice: with
+// the stack for operators, and without it for OnFailure.
 func StackOf(e *store.InboxEntry) string {
 	whole, _ := inboxrow.SplitNote(e.Error)
 	if stack, found := strings.CutPrefix(whole, e.ExhaustedBy+"\n"); found && IsExhausted(e) {

@@ -13,23 +13,23 @@ import (
 // MissedByRun returns the events that were parked as strays of the failed run x, and that its retry or restart
 // receives, in the order of their arrival. journal is x's journal, and must not be empty.
 func MissedByRun(x *store.Execution, journal []*runlog.Entry, events []*store.InboxEntry) (missed []*store.InboxEntry) {
-	wasKept := make(map[string]bool)
+	isInJournal := make(map[string]bool)
 	for _, entry := range journal {
 		if entry.Kind == runlog.Message {
-			wasKept[entry.Event] = true
+			isInJournal[entry.Event] = true
 		}
 	}
 	began := time.UnixMicro(journal[0].Began)
 	for _, e := range events {
 		isMessage := e.Event.Kind != record.StartKind && !record.IsCall(&e.Event)
-		mayBeOfEarlierRun := record.IsReusable(x) && !wasKept[e.Event.ID] && arrivalOf(e).Before(began)
+		mayBeOfEarlierRun := record.IsReusable(x) && !isInJournal[e.Event.ID] && arrivalOf(e).Before(began)
 		if IsParkedStray(e) && isMessage && !mayBeOfEarlierRun {
 			missed = append(missed, e)
 		}
 	}
 	slices.SortStableFunc(missed, func(a, b *store.InboxEntry) int {
 		// Times may be equal. The run has had the messages of its journal before those that came after its end.
-		return cmp.Or(arrivalOf(a).Compare(arrivalOf(b)), trueFirst(wasKept[a.Event.ID], wasKept[b.Event.ID]))
+		return cmp.Or(arrivalOf(a).Compare(arrivalOf(b)), trueFirst(isInJournal[a.Event.ID], isInJournal[b.Event.ID]))
 	})
 	return missed
 }

@@ -12,9 +12,9 @@
 //   - unbegun.go: strays, parked events, and executions that have not begun
 //   - missed.go: which strays a failed run receives when it is retried or restarted
 //
-// A rule may depend on what else waits in the inbox, which takes a search. Most events need none, so the caller does not
-// read ahead. It passes what it has, and the rule returns either a decision or a [MissingFact]. The caller then reads
-// that [Fact] and asks again.
+// A rule may depend on what else waits in the inbox, which takes a search. Most events need none, so the caller does
+// not read ahead. It passes what it has, and the rule returns either a decision or a [MissingFact]. The caller then
+// reads that [Fact] and asks again.
 package lifecycle
 
 import (

@@ -43,7 +43,7 @@ func (r *Rules) DecideWithdrawal(w *Withdrawal) (WithdrawalDecision, MissingFact
 		if awaitsEnd(x, w.CallID) {
 			return withdrawStart(w)
 		}
-		if isHolding(x, w.CallID) {
+		if isCallInProgress(x, w.CallID) {
 			return WithdrawalDecision{}, Decided
 		}
 	}
@@ -80,9 +80,9 @@ func awaitsEnd(run *store.Execution, callID string) bool {
 	return found
 }
 
-// isHolding reports whether a run has accepted a call whose turn has not ended. The call's event then triggers the rest
-// of that turn.
-func isHolding(run *store.Execution, callID string) bool {
+// isCallInProgress reports whether a run has accepted a call whose turn has not ended. The call's event then triggers
+// the rest of that turn.
+func isCallInProgress(run *store.Execution, callID string) bool {
 	h, _, _ := runlog.HeaderOf(run)
 	return h.Holding == callID
 }
@@ -125,6 +125,6 @@ func MayHaveBegun(u *Unserved) bool {
 	case record.StartsChild(e):
 		return !record.ClaimsID(x, e) && record.HasStarted(x)
 	default:
-		return awaitsEnd(x, e.Event.ID) || isHolding(x, e.Event.ID) || record.IsHaltedBy(x, e)
+		return awaitsEnd(x, e.Event.ID) || isCallInProgress(x, e.Event.ID) || record.IsHaltedBy(x, e)
 	}
 }

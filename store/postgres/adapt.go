@@ -97,7 +97,7 @@ func appendAdapted(b []byte, v engine.Value, p parameter) (_ []byte, format int1
 func (c *conn) describe(j *job) (map[string][]parameter, *failure) {
 	oids, f := c.askTypes(j)
 	if f != nil {
-		_, f.undescribed = errors.AsType[*engine.StatementError](f.err)
+		_, f.inDescribe = errors.AsType[*engine.StatementError](f.err)
 		return nil, f
 	}
 	if len(oids) == 0 {
@@ -130,7 +130,7 @@ func (c *conn) checkSlices(j *job, types map[string][]parameter) *failure {
 				return f
 			}
 			if !isArray {
-				return unfit(i, fmt.Errorf("argument %d is a slice, but its parameter is no array; for JSON, pass a json.RawMessage", n+1))
+				return invalidStatement(i, fmt.Errorf("argument %d is a slice, but its parameter is no array; for JSON, pass a json.RawMessage", n+1))
 			}
 		}
 	}
@@ -153,7 +153,7 @@ func (c *conn) isArray(oid uint32) (bool, *failure) {
 
 func (c *conn) askAboutType(sql string, oid uint32) ([]engine.Value, *failure) {
 	ask := engine.Statement{SQL: sql, Args: []engine.Value{engine.Int(int64(oid))}}
-	results, f := c.run(&job{stmts: []engine.Statement{ask}, texts: []*text{parse(ask.SQL)}, lost: engine.NotApplied, unprepared: true})
+	results, f := c.run(&job{stmts: []engine.Statement{ask}, texts: []*text{parse(ask.SQL)}, outcomeIfLost: engine.NotApplied, unprepared: true})
 	if f != nil {
 		return nil, f
 	}

@@ -19,25 +19,25 @@ func (e *Engine) runBlock(c *conn, setup, stmts []engine.Statement) ([]engine.Re
 	}
 	split := splitWakeUps(stmts)
 	if len(split.rest) == 0 { // There is no write to protect, so the caller learns of a failure.
-		return e.runBlockUpTo(c, setup, stmts, end, nil)
+		return e.runBlockUpTo(c, setup, stmts, commitTx, nil)
 	}
-	return split.rejoin(e.runBlockUpTo(c, setup, split.rest, end, limitWakeUps(split.wakeUps)))
+	return split.rejoin(e.runBlockUpTo(c, setup, split.rest, commitTx, limitWakeUps(split.wakeUps)))
 }
 
 // runBlockUpTo runs a block that ends with a form of COMMIT, and then the statements in after: see commitAndThen.
 func (e *Engine) runBlockUpTo(c *conn, setup, stmts []engine.Statement, commit engine.Statement, after []engine.Statement) ([]engine.Result, *failure) {
 	list := slices.Concat([]engine.Statement{beginBlock}, setup, stmts, []engine.Statement{commit})
 	results, f := e.commitAndThen(c, list, after)
-	if f != nil && f.undescribed && c.isIdle() {
+	if f != nil && f.inDescribe && c.isIdle() {
 		results, f = e.runInPieces(c, list, after)
 	}
 	if f == nil {
 		return results[1 : len(list)-1], nil
 	}
 	if !c.retired && !c.wasInterrupted() { // otherwise the connection is closed, which ends the transaction
-		c.leave()
+		c.rollbackIfOpen()
 	}
-	return nil, shifted(f, 1+len(setup), len(stmts))
+	return nil, adjustStatementIndex(f, 1+len(setup), len(stmts))
 }
 
 // runInPieces asks for the types of each statement's parameters only when those before it have run.

@@ -37,7 +37,7 @@ func (e *Engine) compressionSettings(c *conn, stmts []engine.Statement) ([]engin
 		return nil, nil
 	}
 	if c.compression == compressionUnknown {
-		answer, f := e.inquire(c, mayUseLZ4)
+		answer, f := e.queryOptional(c, mayUseLZ4)
 		if f != nil {
 			return nil, f
 		}

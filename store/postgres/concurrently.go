@@ -18,7 +18,7 @@ var waitForLocks = engine.Statement{SQL: "SELECT pg_catalog.set_config('lock_tim
 // defineConcurrently sends such a statement by itself, since no transaction may contain it. It waits for older
 // transactions without holding up any.
 func (e *Engine) defineConcurrently(ctx context.Context, sql string) error {
-	return e.do(ctx, "define", patient, func(c *conn) *failure {
+	return e.do(ctx, "define", waitForServer, func(c *conn) *failure {
 		defer func() { c.retired = true }() // with its setting
 		if _, f := e.runAfter(c, nil, []engine.Statement{waitForLocks}, engine.NotApplied); f != nil {
 			return f
@@ -28,7 +28,7 @@ func (e *Engine) defineConcurrently(ctx context.Context, sql string) error {
 			// It commits several times, so a failure may leave an invalid index, which another try would accept.
 			// Of two sessions at one index, the server ends one with a deadlock, or with "tuple concurrently updated".
 			f.outcome = engine.Unknown
-			f.again = never
+			f.retry = noRetry
 			if f.code == "40P01" || f.code == "XX000" {
 				f.reason = engine.ErrLocked
 			}

@@ -72,12 +72,12 @@ func configure(target string, o *options) ([]*server, error) {
 	if err != nil {
 		return nil, err
 	}
-	if isMixed(cfg) {
+	if triesBothTLSAndPlain(cfg) {
 		target = withDefaultMode(target, defaultMode(cfg, keys, addrs))
 		if cfg, err = parseConfig(target); err != nil {
 			return nil, err
 		}
-		if env := os.Getenv("PGSSLMODE"); isMixed(cfg) || env == "prefer" || env == "allow" {
+		if env := os.Getenv("PGSSLMODE"); triesBothTLSAndPlain(cfg) || env == "prefer" || env == "allow" {
 			return nil, &engine.Error{Op: "connect", Outcome: engine.NotApplied, Reason: engine.ErrInsecure,
 				Err: errors.New("sslmode prefer and allow fall back to a connection without TLS: use disable, require, verify-ca or verify-full")}
 		}
@@ -140,7 +140,7 @@ func adjust(cfg *pgconn.Config, keys clientKeys) {
 // Within this one there is none, unless a key needs it.
 func defaultMode(cfg *pgconn.Config, keys clientKeys, addrs []string) string {
 	switch {
-	case !isWithin(cfg) || slices.ContainsFunc(addrs, func(addr string) bool { return addr != "" && !isLocal(addr) }):
+	case !areHostsLocal(cfg) || slices.ContainsFunc(addrs, func(addr string) bool { return addr != "" && !isLocal(addr) }):
 		return "verify-full"
 	case cfg.ChannelBinding == "require" || cfg.SSLCertMode == "require" || keys["requiressl"] == "1":
 		return "require"
@@ -196,10 +196,10 @@ func parseConfig(target string) (*pgconn.Config, error) {
 	if isInFileName || isInValue {
 		return nil, &engine.InvalidError{Field: "connection string", Reason: "has a password or a URL inside another value: write an empty value as '', and begin the keys of a URL with ?"}
 	}
-	if lacksFile && !isMislaid(target) {
+	if lacksFile && !hasUnescapedPassword(target) {
 		return nil, &engine.InvalidError{Field: "connection string", Reason: "needs a file that cannot be read: " + file.Error()}
 	}
-	if err != nil || isMislaid(target) {
+	if err != nil || hasUnescapedPassword(target) {
 		return nil, &engine.InvalidError{Field: "connection string", Reason: "cannot be parsed: want postgres://user:password@host:port/database?sslmode=verify-full, with percent escapes in the password, or key=value pairs"}
 	}
 	return cfg, nil
@@ -224,7 +224,7 @@ func hasStrayPassword(cfg *pgconn.Config) bool {
 
 // isMislaid reports whether a URL has a slash or an @ in its password that is not escaped. A
 // part of it would be taken for the host and the port, and be sent and logged as such.
-func isMislaid(target string) bool {
+func hasUnescapedPassword(target string) bool {
 	_, rest, ok := strings.Cut(target, "://")
 	at := strings.IndexAny(rest, "@/")
 	if !ok || !isURL(target) || at < 0 {
@@ -239,7 +239,7 @@ func isMislaid(target string) bool {
 
 // isMixed reports whether the driver would try both with and without TLS: for sslmode
 // prefer and allow, and where nothing is said.
-func isMixed(cfg *pgconn.Config) bool {
+func triesBothTLSAndPlain(cfg *pgconn.Config) bool {
 	var with, without bool
 	see := func(host string, t *tls.Config) {
 		with = with || !isSocket(host) && t != nil
@@ -253,7 +253,7 @@ func isMixed(cfg *pgconn.Config) bool {
 }
 
 // isWithin reports whether all hosts are this machine.
-func isWithin(cfg *pgconn.Config) bool {
+func areHostsLocal(cfg *pgconn.Config) bool {
 	local := isLocal(cfg.Host)
 	for _, f := range cfg.Fallbacks {
 		local = local && isLocal(f.Host)

@@ -20,40 +20,40 @@ import (
 const (
 	// grace is how long the server has to say what became of a call whose context
 	// has ended, or whose engine closes. After that the call ends without knowing.
-	grace = 200 * time.Millisecond
+	interruptGrace = 200 * time.Millisecond
 	// shortCall is the age up to which a call is left to finish when its context ends, because an interruption
 	// costs the connection. That wait is part of grace. An older call is interrupted at once.
-	shortCall = grace / 2
+	shortCall = interruptGrace / 2
 	// patience is how long a connection may take to close.
-	patience = 2 * time.Second
+	cleanupTimeout = 2 * time.Second
 )
 
 // conn is a connection with the statements that are prepared on it. It belongs to one
 // call at a time; only interrupt may be called from elsewhere.
 type conn struct {
-	pg          *pgconn.PgConn
-	server      *server
-	givenUp     context.Context // see [pool.givenUp]
-	serverID    string          // which database of which running server it was found to reach
-	lineage     lineage         // of that server
-	primary     *primary        // that server as the pool knows it; nil until the connection is admitted
-	unsynced    bool            // its commits do not wait for the disk
-	in          *meter
-	maxAnswer   int64
-	scrub       *scrub.Scrubber
-	log         *slog.Logger
-	born        time.Time
-	statements  statements
-	args        arguments
-	rows        rowbuffer.Buffer
-	compression compression
-	session     sessionState
-	baseTypes   map[uint32]uint32 // of the types that parameters have had: see baseType
-	arrayTypes  []uint32          // see isArray
-	lost        engine.Outcome    // what has become of the statements if the call ends now
-	retired     bool              // not to be used again
-	panicked    bool              // the driver's state is not to be trusted
-	unconfirmed bool              // the last commit did not wait for the synchronous standby
+	pg            *pgconn.PgConn
+	server        *server
+	givenUp       context.Context // see [pool.givenUp]
+	serverID      string          // which database of which running server it was found to reach
+	lineage       lineage         // of that server
+	primary       *primary        // that server as the pool knows it; nil until the connection is admitted
+	commitsAsync  bool            // its commits do not wait for the disk
+	in            *meter
+	maxResponse   int64
+	scrub         *scrub.Scrubber
+	log           *slog.Logger
+	born          time.Time
+	statements    statements
+	args          arguments
+	rows          rowbuffer.Buffer
+	compression   compression
+	session       sessionState
+	baseTypes     map[uint32]uint32 // of the types that parameters have had: see baseType
+	arrayTypes    []uint32          // see isArray
+	outcomeIfLost engine.Outcome    // what has become of the statements if the call ends now
+	retired       bool              // not to be used again
+	panicked      bool              // the driver's state is not to be trusted
+	unconfirmed   bool              // the last commit did not wait for the synchronous standby
 
 	// These serve the hooks and the tracer of [Like].
 	pgx         *pgx.Conn       // around pg; nil without Like
@@ -66,49 +66,49 @@ type conn struct {
 	since, last time.Time      // when the use began, and ended
 	cancels     sync.WaitGroup // requests to cancel, under way
 
-	heard pgconn.Notification // the last one
+	lastNotification pgconn.Notification // the last one
 }
 
 // meter counts what the server says, against a limit for each call. It lies below TLS, since the
 // driver binds a login to the channel only if it has the *tls.Conn itself.
 type meter struct {
 	net.Conn
-	left  atomic.Int64
-	total atomic.Int64
+	remaining atomic.Int64
+	total     atomic.Int64
 
-	heard   atomic.Int64 // when the server last said something, in nanoseconds after born
-	born    time.Time
-	window  *windowWatch
-	onDead  func()                // called when the kernel has given the connection up
-	severed atomic.Pointer[error] // why the engine has
+	lastRead atomic.Int64 // when the server last said something, in nanoseconds after born
+	born     time.Time
+	window   *windowWatch
+	onDead   func()                // called when the kernel has given the connection up
+	severed  atomic.Pointer[error] // why the engine has
 }
 
-var errAnswer = fmt.Errorf("the answer is %w", engine.ErrTooLarge)
+var errResponseTooLarge = fmt.Errorf("the answer is %w", engine.ErrTooLarge)
 
 func (m *meter) Read(b []byte) (int, error) {
-	if m.left.Load() <= 0 {
-		return 0, errAnswer
+	if m.remaining.Load() <= 0 {
+		return 0, errResponseTooLarge
 	}
 	n, err := m.Conn.Read(b)
 	m.charge(n)
 	if n > 0 {
-		m.heard.Store(int64(time.Since(m.born)))
+		m.lastRead.Store(int64(time.Since(m.born)))
 	}
-	return n, m.explain(err)
+	return n, m.translateError(err)
 }
 
 func (m *meter) Write(b []byte) (int, error) {
 	if why := m.severed.Load(); why != nil {
 		return 0, *why
 	}
-	m.window.lookSoon()
+	m.window.checkSoon()
 	n, err := m.Conn.Write(b)
-	m.window.lookSoon()
-	return n, m.explain(err)
+	m.window.checkSoon()
+	return n, m.translateError(err)
 }
 
 // explain returns the error of a read or write, or why the connection was severed.
-func (m *meter) explain(err error) error {
+func (m *meter) translateError(err error) error {
 	if err == nil {
 		return nil
 	}
@@ -122,7 +122,9 @@ func (m *meter) explain(err error) error {
 }
 
 // quietFor returns for how long the server has said nothing.
-func (m *meter) quietFor() time.Duration { return time.Since(m.born) - time.Duration(m.heard.Load()) }
+func (m *meter) quietFor() time.Duration {
+	return time.Since(m.born) - time.Duration(m.lastRead.Load())
+}
 
 // sever breaks the connection under whoever uses it. It does not block, as closing one of the application's dialer might.
 func (m *meter) sever(why error) {
@@ -133,7 +135,7 @@ func (m *meter) sever(why error) {
 
 // charge counts bytes, also those that an answer takes in memory only.
 func (m *meter) charge(n int) {
-	m.left.Add(-int64(n))
+	m.remaining.Add(-int64(n))
 	m.total.Add(int64(n))
 }
 
@@ -144,7 +146,7 @@ func (m *meter) NetConn() net.Conn { return m.Conn }
 // closed it: sent on such a connection, a write would have an unknown outcome.
 func (c *conn) isGood(lifetime time.Duration) (good bool) {
 	defer c.recover(func(error) { good = false })
-	return time.Since(c.born) < lifetime && !c.pg.IsClosed() && !isCut(c.pg)
+	return time.Since(c.born) < lifetime && !c.pg.IsClosed() && !isClosedByServer(c.pg)
 }
 
 // recover turns a panic of the driver into an error, so that it costs one call and one
@@ -163,7 +165,7 @@ func (c *conn) guard(f func() error) (err error) {
 }
 
 func (c *conn) begin() {
-	c.in.left.Store(c.maxAnswer)
+	c.in.remaining.Store(c.maxResponse)
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	c.inUse, c.interrupted, c.since = true, false, time.Now()
@@ -176,8 +178,8 @@ func (c *conn) finish() bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	c.inUse, c.last = false, time.Now()
-	isSpoilt := c.interrupted || c.retired || c.panicked || c.in.severed.Load() != nil
-	if isSpoilt || c.in.total.Load() >= 4*c.maxAnswer {
+	isUnusable := c.interrupted || c.retired || c.panicked || c.in.severed.Load() != nil
+	if isUnusable || c.in.total.Load() >= 4*c.maxResponse {
 		return false
 	}
 	return !c.pg.IsClosed() && !c.pg.IsBusy() && c.pg.TxStatus() == 'I'
@@ -213,7 +215,7 @@ func (c *conn) interrupt(deadline time.Time) {
 	c.interrupted = true
 	_ = c.in.SetDeadline(deadline)
 	c.cancels.Go(func() {
-		ctx, cancel := context.WithTimeout(c.givenUp, patience)
+		ctx, cancel := context.WithTimeout(c.givenUp, cleanupTimeout)
 		defer cancel()
 		_ = c.pg.CancelRequest(ctx)
 	})
@@ -229,7 +231,7 @@ func (c *conn) close() {
 		_ = c.in.Close()
 		return
 	}
-	ctx, cancel := context.WithTimeout(c.givenUp, patience)
+	ctx, cancel := context.WithTimeout(c.givenUp, cleanupTimeout)
 	defer cancel()
 	_ = c.pg.Close(ctx)
 	select {
@@ -242,7 +244,7 @@ func (c *conn) close() {
 
 // hasLeft reads what the server has said to an idle connection, and reports
 // whether that was its end. It blocks for a millisecond.
-func hasLeft(pg *pgconn.PgConn) bool {
+func readsEndOfSession(pg *pgconn.PgConn) bool {
 	ctx, cancel := context.WithTimeout(context.Background(), time.Millisecond)
 	defer cancel()
 	for {

@@ -12,7 +12,7 @@ import (
 // table. When it lacks processors, writers line up there for longer than that. No write is to blame, and
 // parts with shorter limits would lengthen the line until little else gets done. So the request goes again as
 // it is, with a longer limit each time.
-const minCrowdedLock, maxCrowdedLock = 400 * time.Millisecond, 1600 * time.Millisecond
+const minTransientLockWait, maxTransientLockWait = 400 * time.Millisecond, 1600 * time.Millisecond
 
 // The error does not name the lock, but it has a context if the wait was for the writer of a row. That
 // leaves the locks on tables, and the line of those who wait for a row.
@@ -25,11 +25,11 @@ func mayTakeAnyLock(st *engine.Statement) bool {
 }
 
 // wasCrowded reports whether a request that would be parted has waited for a lock that no transaction keeps.
-func (e *Engine) wasCrowded(c *conn, stage heldup.Stage, f *failure) bool {
+func (e *Engine) waitedForTransientLock(c *conn, stage heldup.Stage, f *failure) bool {
 	hasShortLimit := stage.State != heldup.Unmanaged && !stage.IsBlocked()
-	if !f.unknownLock || !hasShortLimit {
+	if !f.mayBeTransientLock || !hasShortLimit {
 		return false
 	}
-	found, _ := e.inquire(c, lastingLocks) // f stands if there is no answer
+	found, _ := e.queryOptional(c, lastingLocks) // f stands if there is no answer
 	return len(found) == 1 && found[0] == engine.Int(0)
 }

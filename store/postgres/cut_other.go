@@ -10,7 +10,7 @@ import (
 
 // isCut reports whether the server has closed an idle connection. It blocks for
 // a millisecond.
-func isCut(pg *pgconn.PgConn) bool { return hasLeft(pg) }
+func isClosedByServer(pg *pgconn.PgConn) bool { return readsEndOfSession(pg) }
 
 // setUserTimeout does nothing here: keepalives find a connection that is dead.
 func setUserTimeout(string, syscall.RawConn, int) {}

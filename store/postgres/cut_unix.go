@@ -13,7 +13,7 @@ import (
 
 // isCut reports whether the server has closed an idle connection, or has said
 // something that it will close it for. It does not block.
-func isCut(pg *pgconn.PgConn) bool {
+func isClosedByServer(pg *pgconn.PgConn) bool {
 	sc, ok := innermost(pg.Conn()).(syscall.Conn)
 	if !ok {
 		return false
@@ -38,7 +38,7 @@ func isCut(pg *pgconn.PgConn) bool {
 	case peekErr != nil || n == 0:
 		return true
 	}
-	return hasLeft(pg) // it has something to say
+	return readsEndOfSession(pg) // it has something to say
 }
 
 // setUserTimeout lets Linux give up a connection when what was sent stays unanswered

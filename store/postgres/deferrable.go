@@ -92,7 +92,7 @@ func (e *Engine) readDeferrable(c *conn) (*deferrable, *failure) {
 	if before != nil && !before.isOutdated.Load() && time.Since(before.read) < maxDeferrableAge {
 		return before, nil
 	}
-	answer, f := e.inquireAll(c, findDeferrable)
+	answer, f := e.queryAllOptional(c, findDeferrable)
 	if f != nil {
 		return nil, f
 	}
@@ -203,7 +203,7 @@ func rearming(constraints map[int64]constraint) (_ []engine.Statement, ok bool) 
 // showsChangedCatalog reports whether a constraint is new, or one that was named may be gone, or its schema gone or closed.
 // f may be nil.
 func showsChangedCatalog(f *failure) bool {
-	if f == nil || !f.ofBoundary || f.ofApplication {
+	if f == nil || !f.inBoundary || f.inApplication {
 		return false
 	}
 	refused, isRefused := errors.AsType[*engine.StatementError](f.err)

@@ -24,23 +24,23 @@ import (
 // Engine implements [engine.Engine] for a PostgreSQL database. Create one with [Open]. It is safe
 // for concurrent use.
 type Engine struct {
-	opts       *options
-	pool       *pool
-	quotas     *quotas
-	texts      texts
-	idleLimit  time.Duration // of an interactive transaction: see pulse.go
-	pacer      topic.Pacer
-	unprepared atomic.Bool
-	away       atomic.Bool            // the server could not be used, and it was logged
-	numbered   atomic.Pointer[string] // the serverID whose sequences were last found in order
-	unsynced   sync.Once              // for the warning that commits do not wait for the disk
+	opts               *options
+	pool               *pool
+	quotas             *quotas
+	texts              texts
+	idleLimit          time.Duration // of an interactive transaction: see pulse.go
+	pacer              topic.Pacer
+	unprepared         atomic.Bool
+	loggedUnavailable  atomic.Bool            // the server could not be used, and it was logged
+	sequencesCheckedOn atomic.Pointer[string] // the serverID whose sequences were last found in order
+	asyncCommitWarning sync.Once              // for the warning that commits do not wait for the disk
 
 	fullness   failures.Fullness
 	identity   atomic.Pointer[[]string]   // the store's names, or nil: see identity.go
 	deferrable atomic.Pointer[deferrable] // nil until a batch needs it
 
-	mu   sync.Mutex
-	open map[*tx]struct{}
+	mu      sync.Mutex
+	openTxs map[*tx]struct{}
 }
 
 var _ engine.Transactor = (*Engine)(nil)
@@ -89,13 +89,13 @@ func connectEngine(ctx context.Context, o *options, servers []*server) (*Engine,
 	if o.unprepared {
 		e.adviseOnPooler()
 	}
-	if err := e.do(ctx, "connect", patient, func(*conn) *failure { return nil }); err != nil {
+	if err := e.do(ctx, "connect", waitForServer, func(*conn) *failure { return nil }); err != nil {
 		_ = e.Close()
 		return nil, err
 	}
-	ctx, cancel := context.WithTimeout(ctx, openingSurvey)
+	ctx, cancel := context.WithTimeout(ctx, primarySearchTimeout)
 	defer cancel()
-	e.pool.survey(ctx)
+	e.pool.findNewerPrimary(ctx)
 	return e, nil
 }
 
@@ -133,7 +133,7 @@ func (e *Engine) Close() error {
 	flushLimit.Stop()
 	e.pool.interrupt()
 	e.mu.Lock()
-	open := slices.Collect(maps.Keys(e.open))
+	open := slices.Collect(maps.Keys(e.openTxs))
 	e.mu.Unlock()
 	for _, t := range open {
 		t.Rollback()
@@ -154,7 +154,7 @@ func (e *Engine) Ping(ctx context.Context) error {
 	err := e.do(limited, "ping", 0, func(c *conn) *failure {
 		readOnly, f := e.runConfirmed(c, nil, []engine.Statement{{SQL: "SELECT 1 WHERE current_setting('transaction_read_only')='on'"}})
 		if f == nil && readOnly[0].Len() > 0 {
-			return &failure{outcome: engine.NotApplied, reason: engine.ErrReadOnly, again: moved}
+			return &failure{outcome: engine.NotApplied, reason: engine.ErrReadOnly, retry: retryOnNewPrimary}
 		}
 		return f
 	})
@@ -173,9 +173,9 @@ func (e *Engine) Ping(ctx context.Context) error {
 func (e *Engine) Trouble() error { return e.fullness.Trouble() }
 
 // foundPooler turns prepared statements off for good.
-func (e *Engine) foundPooler(why string) {
+func (e *Engine) foundPooler(previous string) {
 	if !e.unprepared.Swap(true) {
-		e.opts.logger.Info("quorate: a pooler is in front of PostgreSQL: statements are no longer prepared", "reason", why)
+		e.opts.logger.Info("quorate: a pooler is in front of PostgreSQL: statements are no longer prepared", "reason", previous)
 		e.adviseOnPooler()
 	}
 }
@@ -183,8 +183,8 @@ func (e *Engine) foundPooler(why string) {
 // maxContended and maxStale bound the attempts that follow each other without a
 // pause that matters.
 const (
-	maxContended = 20
-	maxStale     = 5
+	maxRetriesAtOnce    = 20
+	maxRetriesOnNewConn = 5
 )
 
 // mode is how a call uses the pool.
@@ -193,15 +193,15 @@ type mode uint8
 const (
 	// patient calls wait for a server that is not there. Others are tried once,
 	// but for connections that turn out to be of no use.
-	patient mode = 1 << iota
+	waitForServer mode = 1 << iota
 	// keeping calls keep the connection if they succeed, and stay users of the
 	// pool.
-	keeping
+	keepConn
 	// hasQuota calls are limited by a quota, so they do not count towards the share in share.go.
 	hasQuota
 	// single calls enter quotas.singles. They enter it anew for each attempt, so that all of them can wait
 	// concurrently for an unreachable server.
-	single
+	useSinglesQuota
 )
 
 // do runs body on a connection, again as long as it makes sense, and says what
@@ -211,21 +211,21 @@ func (e *Engine) do(ctx context.Context, op string, m mode, body func(*conn) *fa
 		return closedFailure().toError(op)
 	}
 	defer func() {
-		if m&keeping == 0 || err != nil {
+		if m&keepConn == 0 || err != nil {
 			e.pool.users.Done()
 		}
 	}()
 	if ctx.Err() != nil {
-		return ended(ctx).toError(op)
+		return contextFailure(ctx).toError(op)
 	}
-	var contendedTries, staleTries int
-	var why *failure
+	var retriesAtOnce, retriesOnNewConn int
+	var previous *failure
 	var pause *backoff.ExponentialBackOff
 	start := time.Now()
 	for {
 		f := e.attempt(ctx, m, body)
 		if f == nil {
-			if e.away.Load() && e.away.Swap(false) {
+			if e.loggedUnavailable.Load() && e.loggedUnavailable.Swap(false) {
 				e.opts.logger.Info("quorate: PostgreSQL can be used again")
 			}
 			return nil
@@ -233,30 +233,30 @@ func (e *Engine) do(ctx context.Context, op string, m mode, body func(*conn) *fa
 		if f.outcome != engine.NotApplied {
 			return f.toError(op)
 		}
-		if why != nil && ctx.Err() != nil && f.reason == nil {
-			f.reason, f.err = why.reason, fmt.Errorf("%w; before that: %w", f.err, why.err)
+		if previous != nil && ctx.Err() != nil && f.reason == nil {
+			f.reason, f.err = previous.reason, fmt.Errorf("%w; before that: %w", f.err, previous.err)
 			return f.toError(op)
 		}
-		why = f
-		if f.again == stale && staleTries == maxStale {
-			f.again = patiently
+		previous = f
+		if f.retry == retryOnNewConn && retriesOnNewConn == maxRetriesOnNewConn {
+			f.retry = retryWithBackoff
 		}
 		var delay time.Duration
 		switch {
-		case f.again == contended && contendedTries < maxContended:
-			contendedTries++
-			delay = time.Duration(rand.Int64N(int64(contendedTries) * int64(2*time.Millisecond)))
-		case f.again == stale:
-			staleTries++
-		case f.again == moved && staleTries == 0 && m&patient != 0:
-			staleTries = maxStale
-			e.pool.forget()
-		case f.again == patiently && m&patient != 0 && time.Since(start) < e.opts.retryTimeout:
+		case f.retry == retryAtOnce && retriesAtOnce < maxRetriesAtOnce:
+			retriesAtOnce++
+			delay = time.Duration(rand.Int64N(int64(retriesAtOnce) * int64(2*time.Millisecond)))
+		case f.retry == retryOnNewConn:
+			retriesOnNewConn++
+		case f.retry == retryOnNewPrimary && retriesOnNewConn == 0 && m&waitForServer != 0:
+			retriesOnNewConn = maxRetriesOnNewConn
+			e.pool.dropIdle()
+		case f.retry == retryWithBackoff && m&waitForServer != 0 && time.Since(start) < e.opts.retryTimeout:
 			if pause == nil {
 				pause = retry.Pauses()
 			}
 			delay = pause.NextBackOff()
-			if !errors.Is(f.reason, engine.ErrLocked) && !e.away.Swap(true) {
+			if !errors.Is(f.reason, engine.ErrLocked) && !e.loggedUnavailable.Swap(true) {
 				e.opts.logger.Warn("quorate: PostgreSQL cannot be used; trying again", "error", f.err)
 			}
 		default:
@@ -283,33 +283,33 @@ func (e *Engine) sleep(ctx context.Context, d time.Duration) bool {
 
 // attempt runs body on a connection, once.
 func (e *Engine) attempt(ctx context.Context, m mode, body func(*conn) *failure) *failure {
-	if m&single != 0 {
+	if m&useSinglesQuota != 0 {
 		if f := e.enter(ctx, &e.quotas.singles, 0); f != nil {
 			return f
 		}
 		defer e.quotas.singles.leave()
 	}
-	sharing := e.sharing()
-	if sharing && m&hasQuota == 0 {
-		defer e.pool.share.enter(ctx)() // so an interactive transaction holds a turn only to begin
+	sizesOwnPool := e.sizesOwnPool()
+	if sizesOwnPool && m&hasQuota == 0 {
+		defer e.pool.limit.enter(ctx)() // so an interactive transaction holds a turn only to begin
 		if ctx.Err() != nil {
-			return ended(ctx)
+			return contextFailure(ctx)
 		}
 	}
 	c, f := e.pool.get(ctx)
 	if f != nil {
 		return f
 	}
-	if sharing && e.pool.share.beginCensus(e.pool.open()) {
-		f = e.interruptibly(ctx, c, e.takeCensus)
+	if sizesOwnPool && e.pool.limit.beginCount(e.pool.connCount()) {
+		f = e.interruptibly(ctx, c, e.adaptPoolSize)
 		if mustEnd := ctx.Err() != nil || c.wasInterrupted(); f == nil && mustEnd {
-			f = e.explain(ctx, c, &failure{outcome: engine.NotApplied})
+			f = e.handleFailure(ctx, c, &failure{outcome: engine.NotApplied})
 		}
 	}
 	if f == nil {
 		f = e.interruptibly(ctx, c, body)
 	}
-	if m&keeping == 0 || f != nil {
+	if m&keepConn == 0 || f != nil {
 		e.pool.put(c)
 	}
 	return f
@@ -320,11 +320,11 @@ func (e *Engine) interruptibly(ctx context.Context, c *conn, body func(*conn) *f
 	c.caller = ctx
 	defer func() { c.caller = nil }()
 	if ctx.Done() == nil {
-		return e.explain(ctx, c, c.safely(body))
+		return e.handleFailure(ctx, c, c.safely(body))
 	}
 	began, finished := time.Now(), make(chan struct{})
 	stop := context.AfterFunc(ctx, func() {
-		deadline := time.Now().Add(grace)
+		deadline := time.Now().Add(interruptGrace)
 		select {
 		case <-finished:
 		case <-time.After(shortCall - time.Since(began)):
@@ -336,39 +336,39 @@ func (e *Engine) interruptibly(ctx context.Context, c *conn, body func(*conn) *f
 	if !stop() {
 		finished <- struct{}{} // Otherwise a late interruption could hit the connection's next call.
 	}
-	return e.explain(ctx, c, f)
+	return e.handleFailure(ctx, c, f)
 }
 
 // explain says of a failure that the engine has closed or the context has ended, if that is so.
-func (e *Engine) explain(ctx context.Context, c *conn, f *failure) *failure {
+func (e *Engine) handleFailure(ctx context.Context, c *conn, f *failure) *failure {
 	if f == nil {
 		return nil
 	}
-	if f.again == stale && (f.code == "26000" || f.code == "42P05") {
+	if f.retry == retryOnNewConn && (f.code == "26000" || f.code == "42P05") {
 		c.retired = true
 		e.foundPooler("it lost a prepared statement")
 	}
 	if isOtherServer(f) { // new logins look at it
-		f.reason, f.again, f.err = engine.ErrUnavailable, stale, errors.New("the pooler has switched to another server")
+		f.reason, f.retry, f.err = engine.ErrUnavailable, retryOnNewConn, errors.New("the pooler has switched to another server")
 		c.retired = true
-		e.pool.forget()
+		e.pool.dropIdle()
 	}
-	if f.code == "0A000" || f.again == moved {
+	if f.code == "0A000" || f.retry == retryOnNewPrimary {
 		c.retired = true
 	}
-	if f.again == moved {
-		e.pool.passOver(c.server)
+	if f.retry == retryOnNewPrimary {
+		e.pool.tryLast(c.server)
 	}
 	if f.unconfirmed {
-		e.pool.surveySoon()
+		e.pool.findNewerPrimarySoon()
 	}
 	switch {
 	case c.wasInterrupted() && e.pool.ending.Err() != nil:
-		f.reason, f.again = engine.ErrClosed, never
+		f.reason, f.retry = engine.ErrClosed, noRetry
 	case ctx.Err() != nil:
-		f.again = never
+		f.retry = noRetry
 		if f.outcome == engine.NotApplied {
-			return ended(ctx)
+			return contextFailure(ctx)
 		}
 		f.err = fmt.Errorf("%w: %w", retry.Ended(ctx), f.err)
 	}

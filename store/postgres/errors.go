@@ -24,34 +24,34 @@ import (
 // failure is why an attempt failed, and whether another one makes sense. Texts of the
 // server in it are scrubbed.
 type failure struct {
-	outcome engine.Outcome
-	reason  error
-	err     error
-	code    string // the server's SQLSTATE, if it said one
-	again   again
-	full    bool // a limit of the server, role or database allows no further connection
+	outcome      engine.Outcome
+	reason       error
+	err          error
+	code         string // the server's SQLSTATE, if it said one
+	retry        retryPolicy
+	isServerFull bool // a limit of the server, role or database allows no further connection
 	// unknownLock tells that nothing points to another transaction as the holder of the lock that was waited for.
-	unknownLock bool
+	mayBeTransientLock bool
 	// unconfirmed tells that the server's synchronous standby has not answered.
 	unconfirmed bool
 	// overdue tells that the application's statements have missed their deadline: see limits.
 	overdue bool
 	// ofApplication tells that it is the failure of a statement of the application, or of a trigger that it has deferred.
-	ofApplication bool
-	ofBoundary    bool // it is that of a statement between two commits
+	inApplication bool
+	inBoundary    bool // it is that of a statement between two commits
 	// undescribed tells that the server refused a statement when it was asked for the types of its parameters.
-	undescribed bool
+	inDescribe bool
 }
 
 // again says what to do after a failure that was not applied.
-type again uint8
+type retryPolicy uint8
 
 const (
-	never     again = iota
-	contended       // another transaction was in the way: try again at once, a few times
-	stale           // the connection or its statements were: take another one
-	moved           // the server is no longer the primary: look for it, once
-	patiently       // the server cannot now: try again with pauses, until the time is up
+	noRetry           retryPolicy = iota
+	retryAtOnce                   // another transaction was in the way: try again at once, a few times
+	retryOnNewConn                // the connection or its statements were: take another one
+	retryOnNewPrimary             // the server is no longer the primary: look for it, once
+	retryWithBackoff              // the server cannot now: try again with pauses, until the time is up
 )
 
 // Error lets a failure to look at a new session pass as an error.
@@ -76,19 +76,19 @@ func refused(s *scrub.Scrubber, index int, e *pgconn.PgError) *failure {
 	}
 	switch e.Code {
 	case "40001", "40P01": // serialization failure, deadlock
-		f.reason, f.again = engine.ErrUnavailable, contended
+		f.reason, f.retry = engine.ErrUnavailable, retryAtOnce
 		return f
 	case "55P03": // lock_timeout
-		f.reason, f.again, f.unknownLock = engine.ErrLocked, patiently, e.Where == ""
+		f.reason, f.retry, f.mayBeTransientLock = engine.ErrLocked, retryWithBackoff, e.Where == ""
 		return f
 	case "26000", "42P05": // a pooler gave us a session without, or with, our prepared statement
-		f.reason, f.again = engine.ErrUnavailable, stale
+		f.reason, f.retry = engine.ErrUnavailable, retryOnNewConn
 		return f
 	case "25P03": // idle_in_transaction_session_timeout
-		f.reason, f.again = engine.ErrUnavailable, patiently
+		f.reason, f.retry = engine.ErrUnavailable, retryWithBackoff
 		return f
 	case "25006": // read-only transaction; after a failover another server may do
-		f.reason, f.again = engine.ErrReadOnly, moved
+		f.reason, f.retry = engine.ErrReadOnly, retryOnNewPrimary
 		return f
 	case "53100", "53400": // disk full, a configured limit
 		f.reason = engine.ErrFull
@@ -106,13 +106,13 @@ func refused(s *scrub.Scrubber, index int, e *pgconn.PgError) *failure {
 		return f
 	case "0A000":
 		if strings.Contains(e.Message, "cached plan") {
-			f.reason, f.again = engine.ErrUnavailable, stale
+			f.reason, f.retry = engine.ErrUnavailable, retryOnNewConn
 			return f
 		}
 	}
 	switch class {
 	case "08", "57", "58", "53": // connection, operator intervention, system error, resources
-		f.reason, f.again = engine.ErrUnavailable, patiently
+		f.reason, f.retry = engine.ErrUnavailable, retryWithBackoff
 		return f
 	case "54": // a limit of the program's
 		f.reason = engine.ErrTooLarge
@@ -132,38 +132,38 @@ func message(e *pgconn.PgError) string {
 
 // unreachable builds the failure of an attempt to connect.
 func unreachable(s *scrub.Scrubber, err error) *failure {
-	f := &failure{outcome: engine.NotApplied, reason: engine.ErrUnavailable, again: patiently, err: s.Error(err)}
+	f := &failure{outcome: engine.NotApplied, reason: engine.ErrUnavailable, retry: retryWithBackoff, err: s.Error(err)}
 	var pg *pgconn.PgError
 	var known *failure
 	switch {
 	case errors.As(err, &known):
 		return known
 	case errors.Is(err, ErrForeignOwner):
-		f.reason, f.again = nil, never
+		f.reason, f.retry = nil, noRetry
 	case reasonOf(err) != engine.ErrUnavailable: // it does not speak as PostgreSQL does
-		f.reason, f.again = reasonOf(err), never
-	case broke(err): // possibly in the middle of the authentication
+		f.reason, f.retry = reasonOf(err), noRetry
+	case isConnectionLost(err): // possibly in the middle of the authentication
 	case isTLS(err):
-		f.reason, f.again = engine.ErrInsecure, never
+		f.reason, f.retry = engine.ErrInsecure, noRetry
 	case errors.Is(err, errUnsuitable):
-		f.reason, f.again = engine.ErrProtocol, never
+		f.reason, f.retry = engine.ErrProtocol, noRetry
 	case errors.Is(err, errStandby):
-		f.reason, f.again = engine.ErrReadOnly, never
+		f.reason, f.retry = engine.ErrReadOnly, noRetry
 	case errors.As(err, &pg):
 		r := refused(s, -1, pg)
-		f.full = pg.Code == "53300"
-		f.reason, f.again, f.err = r.reason, r.again, errors.New(s.Text(err.Error()))
+		f.isServerFull = pg.Code == "53300"
+		f.reason, f.retry, f.err = r.reason, r.retry, errors.New(s.Text(err.Error()))
 		if class := pg.Code[:min(2, len(pg.Code))]; class == "28" {
-			f.reason, f.again = engine.ErrUnauthorized, never
+			f.reason, f.retry = engine.ErrUnauthorized, noRetry
 		}
 		if final, reason := poolerRefusal(pg); final {
-			f.reason, f.again = reason, never
+			f.reason, f.retry = reason, noRetry
 		}
 	case errors.Is(err, fs.ErrPermission):
-		f.again = never
+		f.retry = noRetry
 	case strings.Contains(err.Error(), "SASL") || strings.Contains(err.Error(), "SCRAM") || strings.Contains(err.Error(), "authentication") ||
 		strings.Contains(err.Error(), "require_auth check failed"):
-		f.reason, f.again = engine.ErrUnauthorized, never
+		f.reason, f.retry = engine.ErrUnauthorized, noRetry
 	}
 	return f
 }
@@ -180,7 +180,7 @@ const (
 )
 
 // broke reports whether the other side went away or fell silent, and so refused nothing.
-func broke(err error) bool {
+func isConnectionLost(err error) bool {
 	// A TLS alert is a net.OpError too, but of another operation.
 	var op *net.OpError
 	socketFailed := errors.As(err, &op) && (op.Op == "read" || op.Op == "write")
@@ -206,7 +206,7 @@ func isTLS(err error) bool {
 
 // ended builds the failure of a call whose context ended before it had any
 // effect.
-func ended(ctx context.Context) *failure {
+func contextFailure(ctx context.Context) *failure {
 	return &failure{outcome: engine.NotApplied, err: retry.Ended(ctx)}
 }
 

@@ -274,14 +274,14 @@ func TestASessionThatIsCutShortIsTriedAgain(t *testing.T) {
 		errors.New("nonce is not ours"): engine.ErrUnauthorized,
 	} {
 		f := unreachable(nil, fmt.Errorf("failed SASL auth: %w", cause))
-		if f.reason != want || (f.again == patiently) != (want == engine.ErrUnavailable) {
-			t.Errorf("%v: reason %v, again %v, want %v", cause, f.reason, f.again, want)
+		if f.reason != want || (f.retry == retryWithBackoff) != (want == engine.ErrUnavailable) {
+			t.Errorf("%v: reason %v, again %v, want %v", cause, f.reason, f.retry, want)
 		}
 	}
 	if f := unreachable(nil, fmt.Errorf("tls error: %w", io.EOF)); f.reason != engine.ErrUnavailable {
 		t.Errorf("a handshake that is cut short: %v", f.reason)
 	}
-	if f := unreachable(nil, errors.New("server refused TLS connection")); f.reason != engine.ErrInsecure || f.again != never {
+	if f := unreachable(nil, errors.New("server refused TLS connection")); f.reason != engine.ErrInsecure || f.retry != noRetry {
 		t.Errorf("a server without TLS: %v", f.reason)
 	}
 }

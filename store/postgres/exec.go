@@ -45,9 +45,9 @@ const rowsPerStatement = 64
 //   - [engine.ErrFull], [engine.ErrReadOnly] or [engine.ErrTooLarge].
 func (e *Engine) Exec(ctx context.Context, stmts []engine.Statement) ([]engine.Result, error) {
 	if len(stmts) == 0 {
-		return nil, e.usable(ctx, "exec")
+		return nil, e.checkUsable(ctx, "exec")
 	}
-	if f := e.forbid(stmts); f != nil {
+	if f := e.rejectForbidden(stmts); f != nil {
 		return nil, f.toError("exec")
 	}
 	given := len(stmts)
@@ -66,15 +66,15 @@ func (e *Engine) Exec(ctx context.Context, stmts []engine.Statement) ([]engine.R
 	if f != nil {
 		return nil, f.toError("exec")
 	}
-	m := patient
+	m := waitForServer
 	if in != nil {
 		m |= in.mode
 		defer in.leave()
 	} else if !stage.Batch {
-		m |= single
+		m |= useSinglesQuota
 	}
 	var results []engine.Result
-	var crowdedLock time.Duration
+	var transientLockWait time.Duration
 	tries := 0
 	err := e.do(ctx, "exec", m, func(c *conn) (f *failure) {
 		if f := e.learnIdentity(ctx, c); f != nil {
@@ -86,26 +86,26 @@ func (e *Engine) Exec(ctx context.Context, stmts []engine.Statement) ([]engine.R
 		if mustNotWait && e.pool.servers[0].local["lock_timeout"] != "" {
 			limited.lock = 200 * time.Millisecond // that of the connection string is for writes that wait alone
 		}
-		limited.lock = max(limited.lock, crowdedLock)
+		limited.lock = max(limited.lock, transientLockWait)
 		if results, f = e.runLimited(c, stmts, limited, stage); f == nil {
 			return nil
 		}
 		if f.code == "53100" { // a configured limit is that of one statement
 			e.fullness.Note(f.toError("exec"))
 		}
-		if crowdedLock < maxCrowdedLock && e.wasCrowded(c, stage, f) {
-			crowdedLock, f.again = max(2*crowdedLock, minCrowdedLock), contended
+		if transientLockWait < maxTransientLockWait && e.waitedForTransientLock(c, stage, f) {
+			transientLockWait, f.retry = max(2*transientLockWait, minTransientLockWait), retryAtOnce
 			return f
 		}
 		// A deadlock may take as long as the wait for a lock, and come back as often.
 		tries++
 		isDeadlock := f.code == "40P01"
-		keepsLosing := f.again == contended && tries > 2
+		keepsLosing := f.retry == retryAtOnce && tries > 2
 		if stage.State != heldup.Unmanaged && (isDeadlock || keepsLosing) {
 			f.reason = engine.ErrLocked
 		}
 		if errors.Is(f.reason, engine.ErrLocked) {
-			f.again = never
+			f.retry = noRetry
 		}
 		hasTimedOut := f.reason == engine.ErrInterrupted && ctx.Err() == nil
 		if allowed == firstTry && (f.reason == engine.ErrLocked || hasTimedOut) {
@@ -169,13 +169,13 @@ func (e *Engine) runLimited(c *conn, stmts []engine.Statement, a allowance, stag
 			began = time.Now()
 			results, f = run(l)
 		}
-		mayTryRealEnd := !several && !isOwn
-		if mayTryRealEnd && isRefusedByBoundary(f) && !c.wasInterrupted() {
+		mayOmitBoundary := !several && !isOwn
+		if mayOmitBoundary && isRefusedByBoundary(f) && !c.wasInterrupted() {
 			mayTakeLong := a == allowance{}
 			if !mayTakeLong || !c.isIdle() {
 				return nil, overdueFailure() // It comes back as a slow write.
 			}
-			return e.runToRealEnd(c, stmts, mayReset)
+			return e.runWithoutBoundary(c, stmts, mayReset)
 		}
 		if f == nil || !l.mayBeCaught(f, time.Since(began)) {
 			return results, f
@@ -189,26 +189,26 @@ func (e *Engine) runLimited(c *conn, stmts []engine.Statement, a allowance, stag
 
 // forbid refuses statements that begin or end transactions: each call is one. It also refuses the application's
 // statements if they would miss a hook of its pool.
-func (e *Engine) forbid(stmts []engine.Statement) *failure {
+func (e *Engine) rejectForbidden(stmts []engine.Statement) *failure {
 	for i := range stmts {
-		if e.texts.get(stmts[i].SQL).bounds {
-			return unfit(i, errors.New("a statement may not begin or end a transaction"))
+		if e.texts.get(stmts[i].SQL).controlsTx {
+			return invalidStatement(i, errors.New("a statement may not begin or end a transaction"))
 		}
-		if e.opts.model.preparesEachUse() && isApplication(stmts[i]) && !changesOwnTable.MatchString(stmts[i].SQL) {
-			return unfit(i, errHookSkipped)
+		if e.opts.appPool.preparesEachUse() && isApplication(stmts[i]) && !changesOwnTable.MatchString(stmts[i].SQL) {
+			return invalidStatement(i, errHookSkipped)
 		}
 	}
 	return nil
 }
 
 // usable answers an empty list: nil, or why the engine cannot be used.
-func (e *Engine) usable(ctx context.Context, op string) error {
+func (e *Engine) checkUsable(ctx context.Context, op string) error {
 	if !e.pool.enter() {
 		return closedFailure().toError(op)
 	}
 	defer e.pool.users.Done()
 	if ctx.Err() != nil {
-		return ended(ctx).toError(op)
+		return contextFailure(ctx).toError(op)
 	}
 	return nil
 }
@@ -216,8 +216,8 @@ func (e *Engine) usable(ctx context.Context, op string) error {
 // begin and end surround queries, so that they see one snapshot and change
 // nothing.
 var (
-	begin = engine.Statement{SQL: "BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY"}
-	end   = engine.Statement{SQL: "COMMIT"}
+	beginSnapshot = engine.Statement{SQL: "BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY"}
+	commitTx      = engine.Statement{SQL: "COMMIT"}
 	// beginSeparate is for enginectx.SeparateSnapshots.
 	beginSeparate = engine.Statement{SQL: "BEGIN ISOLATION LEVEL READ COMMITTED READ ONLY"}
 )
@@ -228,20 +228,20 @@ var (
 // also waits for table locks. All errors match [engine.ErrNotApplied].
 func (e *Engine) Query(ctx context.Context, _ engine.Consistency, stmts []engine.Statement) ([]engine.Result, error) {
 	if len(stmts) == 0 {
-		return nil, e.usable(ctx, "query")
+		return nil, e.checkUsable(ctx, "query")
 	}
-	if f := e.forbid(stmts); f != nil {
+	if f := e.rejectForbidden(stmts); f != nil {
 		return nil, f.toError("query")
 	}
 	// A lone SELECT is its own snapshot. Anything else runs in a read-only transaction.
-	single := len(stmts) == 1 && e.texts.get(stmts[0].SQL).reads
+	single := len(stmts) == 1 && e.texts.get(stmts[0].SQL).isPlainSelect
 	confirm := enginectx.Replicated.In(ctx)
-	opening := begin
+	opening := beginSnapshot
 	if enginectx.SeparateSnapshots.In(ctx) {
 		opening = beginSeparate
 	}
 	var results []engine.Result
-	err := e.do(ctx, "query", patient, func(c *conn) *failure {
+	err := e.do(ctx, "query", waitForServer, func(c *conn) *failure {
 		if f := e.learnIdentity(ctx, c); f != nil {
 			return f
 		}
@@ -252,16 +252,16 @@ func (e *Engine) Query(ctx context.Context, _ engine.Consistency, stmts []engine
 		}
 		setup, list := e.readSettings(enginectx.ByIndex.In(ctx)), stmts
 		if !single {
-			setup, list = slices.Insert(setup, 0, opening), append(slices.Clip(stmts), end)
+			setup, list = slices.Insert(setup, 0, opening), append(slices.Clip(stmts), commitTx)
 		}
 		if confirm {
 			setup = append(setup, hasStandby)
 		}
 		all, f := e.runAfter(c, setup, list, engine.NotApplied)
 		if !single {
-			c.leave()
-			if f = shifted(f, 0, len(stmts)); f != nil && f.code == "25006" {
-				f.reason, f.again, f.err = nil, never, &engine.StatementError{Message: "a query cannot write"}
+			c.rollbackIfOpen()
+			if f = adjustStatementIndex(f, 0, len(stmts)); f != nil && f.code == "25006" {
+				f.reason, f.retry, f.err = nil, noRetry, &engine.StatementError{Message: "a query cannot write"}
 			}
 		}
 		if f == nil && confirm {
@@ -277,16 +277,16 @@ func (e *Engine) Query(ctx context.Context, _ engine.Consistency, stmts []engine
 
 // isIdle reports whether the call can send another transaction on the connection.
 func (c *conn) isIdle() bool {
-	isSpoilt := c.retired || c.wasInterrupted()
-	return !isSpoilt && !c.pg.IsClosed() && c.pg.TxStatus() == 'I'
+	isUnusable := c.retired || c.wasInterrupted()
+	return !isUnusable && !c.pg.IsClosed() && c.pg.TxStatus() == 'I'
 }
 
 // leave ends a transaction that a failure has left open.
-func (c *conn) leave() {
+func (c *conn) rollbackIfOpen() {
 	if c.pg.IsClosed() || c.pg.TxStatus() == 'I' {
 		return
 	}
-	ctx, cancel := context.WithTimeout(context.Background(), patience)
+	ctx, cancel := context.WithTimeout(context.Background(), cleanupTimeout)
 	defer cancel()
 	err := c.guard(func() error {
 		_, err := c.pg.Exec(ctx, "ROLLBACK").ReadAll()
@@ -299,7 +299,7 @@ func (c *conn) leave() {
 
 // shifted counts the refused statement without the engine's own around the
 // caller's.
-func shifted(f *failure, before, count int) *failure {
+func adjustStatementIndex(f *failure, before, count int) *failure {
 	if f == nil {
 		return nil
 	}
@@ -325,7 +325,7 @@ var lockSchema = engine.Statement{SQL: "SELECT pg_advisory_xact_lock(57918372640
 // index.
 func (e *Engine) Define(ctx context.Context, ddl []string) error {
 	if len(ddl) == 0 {
-		return e.usable(ctx, "define")
+		return e.checkUsable(ctx, "define")
 	} else if isConcurrent(ddl) {
 		return e.defineConcurrently(ctx, ddl[0])
 	}
@@ -333,7 +333,7 @@ func (e *Engine) Define(ctx context.Context, ddl []string) error {
 	first := len(stmts)
 	for i, sql := range ddl {
 		if strings.TrimSpace(sql) == "" {
-			return unfit(i, errors.New("an empty statement")).toError("define")
+			return invalidStatement(i, errors.New("an empty statement")).toError("define")
 		}
 		stmts = append(stmts, engine.Statement{SQL: sql})
 	}
@@ -343,7 +343,7 @@ func (e *Engine) Define(ctx context.Context, ddl []string) error {
 		// Whoever needs a table queues behind a statement that waits for it. The longer waits get past
 		// transactions that overlap.
 		stmts[first-1] = limitLocks(nameLimit, millis(50*time.Millisecond<<(locked%4)))
-		err := e.do(ctx, "define", patient, func(c *conn) *failure {
+		err := e.do(ctx, "define", waitForServer, func(c *conn) *failure {
 			j, f := e.newJob(stmts, engine.Unknown)
 			if f != nil {
 				return f
@@ -351,19 +351,19 @@ func (e *Engine) Define(ctx context.Context, ddl []string) error {
 			j.unprepared = true
 			results, f := c.run(j)
 			if f != nil && errors.Is(f.reason, engine.ErrLocked) {
-				f.again = never
+				f.retry = noRetry
 			} else if f != nil {
 				var st *engine.StatementError
-				if errors.As(f.err, &st) && tries < maxStale && existsAlready(st.Message) {
-					f.again = contended // another program made it just now, without our lock
+				if errors.As(f.err, &st) && tries < maxRetriesOnNewConn && existsAlready(st.Message) {
+					f.retry = retryAtOnce // another program made it just now, without our lock
 				}
 			}
 			if f == nil {
-				if err := c.judge(results); err != nil {
+				if err := c.checkOwners(results); err != nil {
 					return &failure{outcome: engine.Applied, err: err}
 				}
 			}
-			return shifted(f, first, len(ddl))
+			return adjustStatementIndex(f, first, len(ddl))
 		})
 		if errors.Is(err, engine.ErrLocked) {
 			locked++
@@ -379,7 +379,7 @@ func (e *Engine) Define(ctx context.Context, ddl []string) error {
 			}
 			return fmt.Errorf("%w: %w", retry.Ended(ctx), err)
 		}
-		if !errors.Is(err, engine.ErrOutcomeUnknown) || errors.Is(err, engine.ErrClosed) || !e.sleep(ctx, patience/100) {
+		if !errors.Is(err, engine.ErrOutcomeUnknown) || errors.Is(err, engine.ErrClosed) || !e.sleep(ctx, cleanupTimeout/100) {
 			return err
 		}
 	}

@@ -30,7 +30,7 @@ func TestASilentConnectionCostsOneCall(t *testing.T) {
 	all.Add(4)
 	for range 4 {
 		wg.Go(func() {
-			if err := e.do(t.Context(), "exec", patient, func(*conn) *failure { all.Done(); all.Wait(); return nil }); err != nil {
+			if err := e.do(t.Context(), "exec", waitForServer, func(*conn) *failure { all.Done(); all.Wait(); return nil }); err != nil {
 				t.Error(err)
 			}
 		})
@@ -51,7 +51,7 @@ func TestASilentConnectionCostsOneCall(t *testing.T) {
 	if _, err := e.Exec(ctx, []engine.Statement{put("a", 1)}); !errors.Is(err, context.DeadlineExceeded) {
 		t.Errorf("got %v, want the context's end", err)
 	}
-	if took := time.Since(began); took > patience/2 {
+	if took := time.Since(began); took > cleanupTimeout/2 {
 		t.Errorf("the call returned %v after it began, for a context of 10 ms", took)
 	}
 	for range 4 {

@@ -77,7 +77,7 @@ func TestAPanicCostsOneCall(t *testing.T) {
 	}
 	defer e.Close()
 	for range 3 {
-		err := e.do(t.Context(), "exec", patient, func(c *conn) *failure { panic("by the test: secret") })
+		err := e.do(t.Context(), "exec", waitForServer, func(c *conn) *failure { panic("by the test: secret") })
 		if !errors.Is(err, engine.ErrProtocol) || strings.Contains(err.Error(), "secret") {
 			t.Errorf("got %v", err)
 		}

@@ -36,7 +36,7 @@ func (e *Engine) learnIdentity(ctx context.Context, c *conn) *failure {
 
 func (e *Engine) readIdentity(c *conn, wish enginectx.IdentityWish) ([]string, *failure) {
 	names, err := migration.ReadIdentity(func(st engine.Statement) (engine.Result, error) {
-		results, err := e.runBeforehand(c, st)
+		results, err := e.runPreflight(c, st)
 		if err != nil {
 			return engine.Result{}, err
 		}
@@ -47,7 +47,7 @@ func (e *Engine) readIdentity(c *conn, wish enginectx.IdentityWish) ([]string, *
 }
 
 // vet refuses a new connection to another cluster that holds another store.
-func (p *pool) vet(ctx context.Context, c *conn) *failure {
+func (p *pool) verifyStore(ctx context.Context, c *conn) *failure {
 	known := p.e.identity.Load()
 	p.mu.Lock()
 	current := p.primary
@@ -74,5 +74,5 @@ func (p *pool) vet(ctx context.Context, c *conn) *failure {
 		why = errOtherStore
 		p.logRefusal(c, why)
 	}
-	return &failure{outcome: engine.NotApplied, reason: engine.ErrUnavailable, again: patiently, err: fmt.Errorf("%s: %w", c.server.address(), why)}
+	return &failure{outcome: engine.NotApplied, reason: engine.ErrUnavailable, retry: retryWithBackoff, err: fmt.Errorf("%s: %w", c.server.address(), why)}
 }

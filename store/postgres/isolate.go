@@ -51,12 +51,12 @@ func runsApplication(st *engine.Statement) bool {
 }
 
 // row is a job of the cursor. The first row after rowKeep starts the clock, and each later one checks it.
-type row string
+type cursorRow string
 
 const (
-	rowKeep    row = "keep"    // notes the settings of the session
-	rowRestore row = "restore" // follows RESET ALL, and makes the settings with which a commit begins
-	rowCheck   row = "check"   // does no more than that
+	rowKeep    cursorRow = "keep"    // notes the settings of the session
+	rowRestore cursorRow = "restore" // follows RESET ALL, and makes the settings with which a commit begins
+	rowCheck   cursorRow = "check"   // does no more than that
 )
 
 // checkEvery is after how many statements of one commit the clock is checked.
@@ -100,7 +100,7 @@ func (l limits) deadline() time.Duration {
 func (l limits) mayBeCaught(f *failure, took time.Duration) bool {
 	_, refused := errors.AsType[*engine.StatementError](f.err)
 	cameLate := l.deadline() > 0 && took >= l.deadline()
-	mayBeReplaced := refused && f.ofApplication && cameLate
+	mayBeReplaced := refused && f.inApplication && cameLate
 	return f.overdue || mayBeReplaced
 }
 
@@ -123,12 +123,12 @@ var sessionOrigin = engine.Statement{SQL: "SELECT pg_backend_pid(),(SELECT count
 	"(SELECT count(*) FROM pg_extension WHERE extname='citus')"}
 
 // noteOrigin reads the result of sessionOrigin. told is the process that the login has named.
-func (s *sessionState) noteOrigin(origin engine.Result, told uint32, pooled bool) {
+func (s *sessionState) noteOrigin(origin engine.Result, reportedPID uint32, pooled bool) {
 	if len(origin.Values) != 4 {
 		return
 	}
 	process, loginTriggers, temporary, citus := origin.Values[0], origin.Values[1], origin.Values[2], origin.Values[3]
-	isDirect := !pooled && process == engine.Int(int64(told))
+	isDirect := !pooled && process == engine.Int(int64(reportedPID))
 	s.isPristine = isDirect && loginTriggers == engine.Int(0)
 	s.hasTemporary = temporary != engine.Int(0)
 	s.hasCitus = citus != engine.Int(0)
@@ -140,11 +140,11 @@ var sessionSettings = engine.Statement{SQL: "SELECT name FROM pg_catalog.pg_sett
 var settingName = regexp.MustCompile(`^[A-Za-z_][\w.]{0,127}$`)
 
 // identity is the settings that tell who the session is. To set the first resets the second.
-var identity = []string{"session_authorization", "role"}
+var identitySettings = []string{"session_authorization", "role"}
 
 // newSessionState reads the results of sessionSettings and setPlanner.
 func newSessionState(found, planner engine.Result, pooled bool) sessionState {
-	s := sessionState{kept: slices.Clone(identity)}
+	s := sessionState{kept: slices.Clone(identitySettings)}
 	if pooled { // the pooler makes these only on sessions that need it
 		s.kept = append(s.kept, "client_encoding", "DateStyle", "TimeZone", "application_name")
 	}
@@ -166,9 +166,9 @@ func newSessionState(found, planner engine.Result, pooled bool) sessionState {
 type form uint8
 
 const (
-	withCursor form = iota
-	lone            // nothing has to be carried, so there is no cursor: see lone.go
-	realEnd         // no boundary follows them: see realend.go
+	withCursor      form = iota
+	withoutCursor        // nothing has to be carried, so there is no cursor: see lone.go
+	withoutBoundary      // no boundary follows them: see realend.go
 )
 
 // isolation is how the commits of one request are kept apart.
@@ -196,9 +196,9 @@ func (e *Engine) sessionOf(c *conn) sessionState {
 // newIsolation returns that of a request on c.
 func (e *Engine) newIsolation(c *conn, l limits, several, mayReset bool) (_ *isolation, f *failure) {
 	iso := &isolation{limits: l, session: e.sessionOf(c), mayReset: mayReset, several: several, local: make(map[string]string)}
-	hasOnlyLoginSettings := c.session.isPristine && slices.Equal(iso.session.kept, identity)
+	hasOnlyLoginSettings := c.session.isPristine && slices.Equal(iso.session.kept, identitySettings)
 	if !several && hasOnlyLoginSettings {
-		iso.form = lone
+		iso.form = withoutCursor
 	}
 	given := e.pool.servers[0].local
 	e.addLoginSettings(iso.local)
@@ -219,15 +219,15 @@ func (iso *isolation) separatesCommits() bool {
 // warnOfUnsharedSteps says why a boundary does not separate commits, and what helps.
 func (e *Engine) warnOfUnsharedSteps(iso *isolation) {
 	reason := "a pooler, a proxy, a login trigger or AfterConnect may have prepared the session"
-	cure := "remove postgres.WithSharedTransactions() to run them side by side, or add postgres.WithSessionSettings() to let them share batches"
+	fix := "remove postgres.WithSharedTransactions() to run them side by side, or add postgres.WithSessionSettings() to let them share batches"
 	const onlyOwn = "remove postgres.WithSharedTransactions() to run them side by side; postgres.WithSessionSettings() does not help here"
 	switch {
 	case iso.session.hasTemporary:
-		reason, cure = "others have made temporary tables on the session", onlyOwn
+		reason, fix = "others have made temporary tables on the session", onlyOwn
 	case iso.deferrable.forbidsSharing:
-		reason, cure = "the database's deferrable constraints cannot be kept apart in a batch", onlyOwn
+		reason, fix = "the database's deferrable constraints cannot be kept apart in a batch", onlyOwn
 	}
-	e.opts.logger.Warn("quorate: steps with SQL are committed one at a time, which is slow", "reason", reason, "cure", cure)
+	e.opts.logger.Warn("quorate: steps with SQL are committed one at a time, which is slow", "reason", reason, "cure", fix)
 }
 
 // keptSettings returns the expression for an array of the session's own settings, and those that make the settings again
@@ -239,7 +239,7 @@ func (iso *isolation) keptSettings() (array string, restore []string) {
 		kept := "kept[" + strconv.Itoa(i+1) + "]"
 		step := "pg_catalog.set_config('" + name + "'," + kept + ",false)"
 		// RESET ALL leaves the identity alone, where a local value may hide one for the session.
-		if i >= len(identity) {
+		if i >= len(identitySettings) {
 			step = "CASE WHEN " + current + "<>" + kept + " THEN " + step + " END"
 		}
 		values = append(values, current)
@@ -249,7 +249,7 @@ func (iso *isolation) keptSettings() (array string, restore []string) {
 }
 
 // declare returns the statement that opens the cursor. It has to come before the transaction's settings.
-func (iso *isolation) declare(rows []row) engine.Statement {
+func (iso *isolation) declare(rows []cursorRow) engine.Statement {
 	var args []engine.Value
 	param := func(text string) string {
 		args = append(args, engine.Text(text))

@@ -40,7 +40,7 @@ var (
 	textKeys   = []string{"hostaddr", "fallback_application_name", "trusted_owners"}
 	// idleKeys choose a library, ask for what no supported server does, or tune the application's own
 	// use of pgx, as do all that begin with pool_.
-	idleKeys = []string{"gsslib", "sslcompression", "default_query_exec_mode", "statement_cache_capacity", "description_cache_capacity"}
+	ignoredKeys = []string{"gsslib", "sslcompression", "default_query_exec_mode", "statement_cache_capacity", "description_cache_capacity"}
 )
 
 // clientKeys are the keys of a connection string that are not for the server, with checked values.
@@ -48,7 +48,7 @@ type clientKeys map[string]string
 
 func isClientKey(key string) bool {
 	_, isLimited := limitedKeys[key]
-	return isLimited || slices.Contains(numberKeys, key) || slices.Contains(textKeys, key) || slices.Contains(idleKeys, key) || strings.HasPrefix(key, "pool_")
+	return isLimited || slices.Contains(numberKeys, key) || slices.Contains(textKeys, key) || slices.Contains(ignoredKeys, key) || strings.HasPrefix(key, "pool_")
 }
 
 // readClientKeys finds the client's keys among params. An error names a key, and never its value.

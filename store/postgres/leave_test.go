@@ -99,10 +99,10 @@ func TestCallIsNotRepeatedAfterItsCallerHasLeft(t *testing.T) {
 		defer e.Close()
 		ctx, cancel := context.WithCancel(t.Context())
 		attempts := 0
-		err = e.do(ctx, "exec", patient, func(*conn) *failure {
+		err = e.do(ctx, "exec", waitForServer, func(*conn) *failure {
 			attempts++
 			cancel()
-			return &failure{outcome: engine.NotApplied, reason: engine.ErrUnavailable, again: stale}
+			return &failure{outcome: engine.NotApplied, reason: engine.ErrUnavailable, retry: retryOnNewConn}
 		})
 		testkit.WantErr(t, err, engine.ErrNotApplied, context.Canceled)
 		if attempts != 1 {
@@ -242,7 +242,7 @@ func TestCloseOnAStalledLink(t *testing.T) {
 					began := time.Now()
 					must(t, e.Close())
 					// The store may have waited for the grace period already, and both must fit into a second.
-					if took := time.Since(began); took > time.Second-grace {
+					if took := time.Since(began); took > time.Second-interruptGrace {
 						t.Errorf("Close took %v", took)
 					}
 					calls.Wait()

@@ -80,48 +80,48 @@ func openLike(ctx context.Context, config *pgxpool.Config, opts []Option) (*Engi
 	if err != nil {
 		return nil, err
 	}
-	o.model = &model{config: config, log: o.logger}
+	o.appPool = &appPool{config: config, log: o.logger}
 	return connectEngine(ctx, o, nil)
 }
 
 // current returns the hosts for one new connection. With [Like] they are found anew each time, since
 // BeforeConnect may change anything.
-func (p *pool) current(ctx context.Context, known bool) ([]*server, *failure) {
+func (p *pool) currentServers(ctx context.Context, hasConnected bool) ([]*server, *failure) {
 	o := p.e.opts
-	if o.model == nil {
+	if o.appPool == nil {
 		return p.servers, nil
 	}
-	servers, f := o.model.servers(ctx, o)
+	servers, f := o.appPool.servers(ctx, o)
 	if f != nil {
 		return nil, f
 	}
-	if !known { // the engine is still being opened, so nobody else has it
+	if !hasConnected { // the engine is still being opened, so nobody else has it
 		p.servers = servers
 	}
 	if !maps.Equal(servers[0].local, p.servers[0].local) {
-		return nil, unfitModel(&engine.InvalidError{Field: "BeforeConnect", Reason: "must give all connections the same search_path, role, timeouts and synchronous_commit"})
+		return nil, configFailure(&engine.InvalidError{Field: "BeforeConnect", Reason: "must give all connections the same search_path, role, timeouts and synchronous_commit"})
 	}
 	return servers, nil
 }
 
 // servers runs BeforeConnect, and returns the hosts of the configuration that it leaves.
-func (m *model) servers(ctx context.Context, o *options) ([]*server, *failure) {
+func (m *appPool) servers(ctx context.Context, o *options) ([]*server, *failure) {
 	login := m.config.ConnConfig.Copy()
 	if m.config.BeforeConnect != nil {
 		ctx, cancel := context.WithTimeout(ctx, cmp.Or(login.ConnectTimeout, connectTimeout))
 		defer cancel()
 		if err := m.config.BeforeConnect(ctx, login); err != nil {
 			err = secretsOf(&login.Config, &m.config.ConnConfig.Config).Error(err)
-			return nil, &failure{outcome: engine.NotApplied, reason: engine.ErrUnavailable, again: patiently, err: fmt.Errorf("BeforeConnect: %w", err)}
+			return nil, &failure{outcome: engine.NotApplied, reason: engine.ErrUnavailable, retry: retryWithBackoff, err: fmt.Errorf("BeforeConnect: %w", err)}
 		}
 	}
 	cfg := &login.Config
-	if hasStrayPassword(cfg) || isMislaid(login.ConnString()) {
-		return nil, unfitModel(&engine.InvalidError{Field: "connection string", Reason: "has a password inside another value: use percent escapes in a URL, and write an empty value as ''"})
+	if hasStrayPassword(cfg) || hasUnescapedPassword(login.ConnString()) {
+		return nil, configFailure(&engine.InvalidError{Field: "connection string", Reason: "has a password inside another value: use percent escapes in a URL, and write an empty value as ''"})
 	}
 	keys, err := readClientKeys(cfg.RuntimeParams)
 	if err != nil {
-		return nil, unfitModel(err)
+		return nil, configFailure(err)
 	}
 	if cfg.RuntimeParams == nil {
 		cfg.RuntimeParams = make(map[string]string)
@@ -156,6 +156,6 @@ func (m *model) servers(ctx context.Context, o *options) ([]*server, *failure) {
 }
 
 // unfitModel builds the failure of a configuration that no further attempt mends.
-func unfitModel(err error) *failure {
+func configFailure(err error) *failure {
 	return &failure{outcome: engine.NotApplied, err: err}
 }

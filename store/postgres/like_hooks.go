@@ -16,11 +16,11 @@ import (
 )
 
 // model is the application's pool, like whose connections the engine opens its own.
-type model struct {
+type appPool struct {
 	config *pgxpool.Config
 	log    *slog.Logger
 
-	undone, shared sync.Once // for the warnings about the settings of AfterConnect
+	resetWarning, poolerWarning sync.Once // for the warnings about the settings of AfterConnect
 }
 
 // errHookSkipped is why the application's SQL is refused if [model.preparesEachUse].
@@ -33,7 +33,7 @@ var changesOwnTable = regexp.MustCompile(`^(DELETE FROM|UPDATE) (quorate_\w+ |tr
 
 // preparesEachUse reports whether the pool has a hook before each use of a connection. It may set a tenant from the
 // caller's context, which does not reach a commit. m may be nil.
-func (m *model) preparesEachUse() bool {
+func (m *appPool) preparesEachUse() bool {
 	//lint:ignore SA1019 Applications still set BeforeAcquire.
 	return m != nil && (m.config.PrepareConn != nil || m.config.BeforeAcquire != nil)
 }
@@ -64,11 +64,11 @@ func (c *conn) logIn(ctx context.Context, cfg *pgconn.Config) (err error) {
 
 // afterConnect runs the hooks that follow a login, in pgx's order, and reports whether they may have changed the
 // session. m may be nil.
-func (m *model) afterConnect(ctx context.Context, c *conn) (changed bool, _ error) {
+func (m *appPool) afterConnect(ctx context.Context, c *conn) (changed bool, _ error) {
 	if m == nil {
 		return false, nil
 	}
-	c.in.left.Store(c.maxAnswer)
+	c.in.remaining.Store(c.maxResponse)
 	if validate := c.server.cfg.ValidateConnect; validate != nil {
 		err := validate(ctx, c.pg)
 		_, isSecondChoice := errors.AsType[*pgconn.NotPreferredError](err) // as the primary is with prefer-standby
@@ -91,7 +91,7 @@ func (m *model) afterConnect(ctx context.Context, c *conn) (changed bool, _ erro
 	if c.pg.IsBusy() || c.pg.TxStatus() != 'I' {
 		return false, unsuitable("AfterConnect has left a transaction or a query open")
 	}
-	c.in.left.Store(maxHandshake)
+	c.in.remaining.Store(maxHandshake)
 	hasRunSQL := c.in.total.Load() != before
 	return hasRunSQL, nil
 }
@@ -102,10 +102,10 @@ func isReserved(setting string) bool {
 }
 
 // adopt makes a session fit for the engine after the application has changed it.
-func (m *model) adopt(ctx context.Context, c *conn, pooled bool) error {
+func (m *appPool) adopt(ctx context.Context, c *conn, pooled bool) error {
 	c.session.isPristine = false // RESET ALL would wipe the settings that the server does not list
 	if pooled {
-		m.shared.Do(func() {
+		m.poolerWarning.Do(func() {
 			m.log.Warn("quorate: AfterConnect runs SQL behind a pooler, where its settings do not reach Quorate's transactions",
 				"cure", "put search_path, role and timeouts into the connection string, and use ALTER ROLE for other settings")
 		})
@@ -115,7 +115,7 @@ func (m *model) adopt(ctx context.Context, c *conn, pooled bool) error {
 	if len(reserved) == 0 {
 		return nil
 	}
-	m.undone.Do(func() {
+	m.resetWarning.Do(func() {
 		m.log.Warn("quorate: these settings of AfterConnect are undone on Quorate's connections", "settings", strings.Join(reserved, ","),
 			"cure", "put lock_timeout into the connection string; the others cannot be changed")
 	})

@@ -48,7 +48,7 @@ func (s *server) renewed(ctx context.Context, o *options) (*server, *failure) {
 		defer cancel()
 		password, err := o.password(asking, s.address(), s.cfg.User)
 		if err != nil {
-			return nil, &failure{outcome: engine.NotApplied, reason: engine.ErrUnavailable, again: patiently, err: fmt.Errorf("get the password: %w", s.scrub.Error(err))}
+			return nil, &failure{outcome: engine.NotApplied, reason: engine.ErrUnavailable, retry: retryWithBackoff, err: fmt.Errorf("get the password: %w", s.scrub.Error(err))}
 		}
 		one.cfg.Password = password
 	}

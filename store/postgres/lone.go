@@ -29,7 +29,7 @@ const sqlCheckClock = "SELECT CASE WHEN " + sqlClock + ">=?::numeric/1000+COALES
 	"EXTRACT(epoch FROM pg_catalog.now())) THEN ('" + overdue + "'||pg_catalog.clock_timestamp()::text)::int END"
 
 // addLoneCommit is addCommits without a cursor.
-func (f *framed) addLoneCommit(stmts []engine.Statement, iso *isolation) {
+func (f *framed) addCommitWithoutCursor(stmts []engine.Statement, iso *isolation) {
 	settings := iso.localSettings()
 	f.add(resetSettings)
 	f.add(settings)

@@ -57,7 +57,7 @@ func (e *Engine) listen(ctx context.Context, op, channel string, wake func()) er
 	if e.unprepared.Load() {
 		return (&failure{outcome: engine.NotApplied, err: fmt.Errorf("%w: a pooler does not deliver notifications", errors.ErrUnsupported)}).toError(op)
 	}
-	allowed, remove := e.pool.share.addListener()
+	allowed, remove := e.pool.limit.addListener()
 	defer remove()
 	noRoom := &failure{outcome: engine.NotApplied, reason: engine.ErrUnavailable, err: errNoRoomToListen}
 	if allowed.Err() != nil {
@@ -78,10 +78,10 @@ func (e *Engine) listen(ctx context.Context, op, channel string, wake func()) er
 	defer context.AfterFunc(e.pool.ending, cancel)()
 	err := c.guard(func() error { return e.subscribe(listening, c, channel) })
 	for err == nil {
-		if c.in.total.Load() > 4*c.maxAnswer {
+		if c.in.total.Load() > 4*c.maxResponse {
 			return nil
 		}
-		c.in.left.Store(c.maxAnswer)
+		c.in.remaining.Store(c.maxResponse)
 		wake()
 		err = c.guard(func() error { return e.await(listening, c, channel) })
 	}
@@ -89,7 +89,7 @@ func (e *Engine) listen(ctx context.Context, op, channel string, wake func()) er
 	case e.pool.ending.Err() != nil:
 		return closedFailure().toError(op)
 	case ctx.Err() != nil:
-		return ended(ctx).toError(op)
+		return contextFailure(ctx).toError(op)
 	case allowed.Err() != nil:
 		return noRoom.toError(op)
 	case c.primary.left.Err() != nil:

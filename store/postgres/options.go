@@ -30,7 +30,7 @@ type options struct {
 	tls           *tls.Config
 	dial          func(ctx context.Context, network, addr string) (net.Conn, error)
 	logger        *slog.Logger
-	model         *model // nil unless the engine comes from [Like]
+	appPool       *appPool // nil unless the engine comes from [Like]
 
 	sharesTransactions bool
 	sessionSettings    []string

@@ -33,38 +33,38 @@ type pool struct {
 	servers []*server
 	e       *Engine
 	slots   chan struct{}
-	share   *share
+	limit   *concurrencyLimit
 
-	ending context.Context // ends when the pool closes
-	end    context.CancelFunc
-	users  sync.WaitGroup // calls that have, or wait for, a connection
-	closes sync.WaitGroup // connections that are being closed, and a survey
+	ending     context.Context // ends when the pool closes
+	end        context.CancelFunc
+	users      sync.WaitGroup // calls that have, or wait for, a connection
+	background sync.WaitGroup // connections that are being closed, and a survey
 
 	// givenUp ends when the engine's Close no longer waits for requests to cancel, or for connections to close in order.
 	givenUp context.Context
 	giveUp  context.CancelFunc
 
-	surveying atomic.Bool
-	refilling atomic.Bool
+	findingPrimary atomic.Bool
+	refilling      atomic.Bool
 
-	mu     sync.Mutex
-	closed bool
-	idle   []*conn // the last one is taken first
-	busy   map[*conn]struct{}
-	first  int  // the server to be tried first
-	known  bool // there was a connection once
+	mu           sync.Mutex
+	closed       bool
+	idle         []*conn // the last one is taken first
+	busy         map[*conn]struct{}
+	first        int  // the server to be tried first
+	hasConnected bool // there was a connection once
 
-	primary *primary // nil until then
-	refused string   // the id of the last server whose refusal was logged
+	primary       *primary // nil until then
+	lastRefusedID string   // the id of the last server whose refusal was logged
 
-	reaper    *time.Timer // set while idle connections may have to be closed
-	refusal   failure     // the last one by a full server
-	refusedAt time.Time
-	waiting   []chan *conn // calls that wait for a busy connection, oldest first
+	reaper      *time.Timer // set while idle connections may have to be closed
+	fullFailure failure     // the last one by a full server
+	fullAt      time.Time
+	waiting     []chan *conn // calls that wait for a busy connection, oldest first
 }
 
 func newPool(e *Engine, servers []*server) *pool {
-	p := &pool{servers: servers, e: e, share: newShare(e.opts.maxConns), slots: make(chan struct{}, e.opts.maxConns), busy: make(map[*conn]struct{})}
+	p := &pool{servers: servers, e: e, limit: newConcurrencyLimit(e.opts.maxConns), slots: make(chan struct{}, e.opts.maxConns), busy: make(map[*conn]struct{})}
 	p.ending, p.end = context.WithCancel(context.Background())
 	p.givenUp, p.giveUp = context.WithCancel(context.Background())
 	return p
@@ -90,7 +90,7 @@ func (p *pool) get(ctx context.Context) (*conn, *failure) {
 		select {
 		case p.slots <- struct{}{}:
 		case <-ctx.Done():
-			return nil, ended(ctx)
+			return nil, contextFailure(ctx)
 		case <-p.ending.Done():
 			return nil, closedFailure()
 		}
@@ -124,7 +124,7 @@ func (p *pool) take(ctx context.Context) (*conn, *failure) {
 		case f != nil:
 			return nil, f
 		case c == nil:
-			if c, f = p.connect(ctx); f == nil || !f.full || !p.makeDo(f) {
+			if c, f = p.connect(ctx); f == nil || !f.isServerFull || !p.noteServerFull(f) {
 				return c, f
 			}
 		case c.isGood(p.e.opts.maxLifetime):
@@ -148,8 +148,8 @@ func (p *pool) refill() {
 		return
 	}
 	p.mu.Lock()
-	isServerFull := time.Since(p.refusedAt) < fullPause
-	isNeeded := p.known && len(p.idle) == 0 && !isServerFull // Without a first connection, Open is about to fail.
+	isServerFull := time.Since(p.fullAt) < fullPause
+	isNeeded := p.hasConnected && len(p.idle) == 0 && !isServerFull // Without a first connection, Open is about to fail.
 	p.mu.Unlock()
 	if isNeeded {
 		ctx, cancel := context.WithTimeout(p.ending, refillTimeout)
@@ -163,13 +163,13 @@ func (p *pool) refill() {
 }
 
 // makeDo notes that a full server has refused a connection, and reports whether the pool has others.
-func (p *pool) makeDo(refusal *failure) bool {
+func (p *pool) noteServerFull(refusal *failure) bool {
 	p.mu.Lock()
-	p.refusal, p.refusedAt = *refusal, time.Now()
+	p.fullFailure, p.fullAt = *refusal, time.Now()
 	p.mu.Unlock()
-	open := p.open()
-	if open == 0 && p.e.sharing() {
-		p.share.resize(census{}, 0) // calls matter more than listeners
+	open := p.connCount()
+	if open == 0 && p.e.sizesOwnPool() {
+		p.limit.resize(sessionCount{}, 0) // calls matter more than listeners
 	}
 	return open > 0
 }
@@ -191,8 +191,8 @@ func (p *pool) reuse(ctx context.Context) (*conn, *failure) {
 	switch {
 	case len(p.busy) == 0:
 		return nil, nil
-	case time.Since(p.refusedAt) < fullPause:
-		wait, why = fullPause, new(p.refusal)
+	case time.Since(p.fullAt) < fullPause:
+		wait, why = fullPause, new(p.fullFailure)
 	case enginectx.Renewal.In(ctx) && runqueue.IsCrowded():
 		wait = renewalWait(ctx)
 	default:
@@ -206,7 +206,7 @@ func (p *pool) reuse(ctx context.Context) (*conn, *failure) {
 	case c = <-next:
 	case <-time.After(wait):
 	case <-ctx.Done():
-		why = ended(ctx)
+		why = contextFailure(ctx)
 	case <-p.ending.Done():
 		why = closedFailure()
 	}
@@ -239,9 +239,9 @@ func (p *pool) connect(ctx context.Context) (*conn, *failure) {
 	defer cancel()
 	defer context.AfterFunc(p.ending, cancel)()
 	p.mu.Lock()
-	first, known := p.first, p.known
+	first, hasConnected := p.first, p.hasConnected
 	p.mu.Unlock()
-	servers, why := p.current(dialing, known)
+	servers, why := p.currentServers(dialing, hasConnected)
 	if why != nil && p.ending.Err() != nil {
 		return nil, closedFailure()
 	}
@@ -249,7 +249,7 @@ func (p *pool) connect(ctx context.Context) (*conn, *failure) {
 		at := (first + i) % len(servers)
 		c, f := p.login(dialing, servers[at])
 		if end, ok := ctx.Deadline(); ok && f != nil && !time.Now().Before(end) {
-			p.e.sleep(ctx, patience) // a dial notices the deadline before ctx does, and the server is not to blame
+			p.e.sleep(ctx, cleanupTimeout) // a dial notices the deadline before ctx does, and the server is not to blame
 		}
 		if p.ending.Err() != nil && f != nil {
 			return nil, closedFailure()
@@ -257,7 +257,7 @@ func (p *pool) connect(ctx context.Context) (*conn, *failure) {
 		p.mu.Lock()
 		switch {
 		case f == nil:
-			p.first, p.known = at, true
+			p.first, p.hasConnected = at, true
 		case ctx.Err() != nil:
 			p.first = (at + 1) % len(servers)
 		}
@@ -266,16 +266,16 @@ func (p *pool) connect(ctx context.Context) (*conn, *failure) {
 			return c, nil
 		}
 		if ctx.Err() != nil {
-			f = ended(ctx)
+			f = contextFailure(ctx)
 		}
-		if errors.Is(f.err, errStandby) && (known || len(servers) > 1) {
-			f.again = patiently // a failover is under way
+		if errors.Is(f.err, errStandby) && (hasConnected || len(servers) > 1) {
+			f.retry = retryWithBackoff // a failover is under way
 		}
 		if why != nil && ctx.Err() == nil {
-			f.err, f.full = fmt.Errorf("%w; %w", why.err, f.err), f.full || why.full
+			f.err, f.isServerFull = fmt.Errorf("%w; %w", why.err, f.err), f.isServerFull || why.isServerFull
 		}
 		why = f
-		if ctx.Err() != nil || f.again == never {
+		if ctx.Err() != nil || f.retry == noRetry {
 			break
 		}
 	}
@@ -295,15 +295,15 @@ func (p *pool) login(ctx context.Context, s *server) (*conn, *failure) {
 	if err != nil {
 		return nil, unreachable(s.scrub, err)
 	}
-	if f := p.vet(ctx, c); f != nil {
+	if f := p.verifyStore(ctx, c); f != nil {
 		p.discard(c)
 		return nil, f
 	}
 	if f := p.admit(c); f != nil {
 		return nil, f
 	}
-	if c.unsynced {
-		p.e.unsynced.Do(func() {
+	if c.commitsAsync {
+		p.e.asyncCommitWarning.Do(func() {
 			p.e.opts.logger.Warn("quorate: synchronous_commit is off, so a crash of PostgreSQL loses acknowledged writes: add synchronous_commit=on to the connection string")
 		})
 	}
@@ -331,7 +331,7 @@ func (p *pool) dial(ctx context.Context, s *server) (*conn, error) {
 }
 
 // passOver makes new connections try the other servers before one that refuses writes.
-func (p *pool) passOver(s *server) {
+func (p *pool) tryLast(s *server) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	p.first = s.place + 1 // connect wraps it around
@@ -343,7 +343,7 @@ func (p *pool) put(c *conn) {
 	p.mu.Lock()
 	delete(p.busy, c)
 	if good && !p.e.unprepared.Load() { // a pooler may have led the call elsewhere
-		c.primary.heard = c.last
+		c.primary.lastResponse = c.last
 	}
 	good = good && c.primary == p.primary
 	switch {
@@ -360,14 +360,14 @@ func (p *pool) put(c *conn) {
 	if silent {
 		// What cut it off may have cut off others too: only those are kept that the
 		// server has answered since.
-		p.discardIdle(func(other *conn) bool { return other.last.Before(c.since) })
+		p.discardIdleIf(func(other *conn) bool { return other.last.Before(c.since) })
 	}
 	p.mu.Unlock()
 	<-p.slots
 }
 
 // open returns the number of connections.
-func (p *pool) open() int {
+func (p *pool) connCount() int {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	return len(p.idle) + len(p.busy)
@@ -389,7 +389,7 @@ func (p *pool) reapLater() {
 	if p.reaper != nil || p.closed {
 		return
 	}
-	if len(p.idle) < 2 || !p.e.sharing() {
+	if len(p.idle) < 2 || !p.e.sizesOwnPool() {
 		return
 	}
 	p.reaper = time.AfterFunc(maxIdle-time.Since(p.idle[0].last), func() {
@@ -402,7 +402,7 @@ func (p *pool) reapLater() {
 }
 
 // forget drops the idle connections: the primary is elsewhere.
-func (p *pool) forget() {
+func (p *pool) dropIdle() {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	for _, c := range p.idle {
@@ -412,7 +412,7 @@ func (p *pool) forget() {
 }
 
 // discardIdle drops some of the idle connections. The caller holds mu.
-func (p *pool) discardIdle(isUseless func(*conn) bool) {
+func (p *pool) discardIdleIf(isUseless func(*conn) bool) {
 	p.idle = slices.DeleteFunc(p.idle, func(c *conn) bool {
 		if !isUseless(c) {
 			return false
@@ -424,7 +424,7 @@ func (p *pool) discardIdle(isUseless func(*conn) bool) {
 
 // discard closes a connection in the background, which may take a while if the server
 // does not answer.
-func (p *pool) discard(c *conn) { p.closes.Go(c.close) }
+func (p *pool) discard(c *conn) { p.background.Go(c.close) }
 
 // interrupt closes the pool to new calls and interrupts those under way.
 func (p *pool) interrupt() {
@@ -439,7 +439,7 @@ func (p *pool) interrupt() {
 		p.reaper.Stop()
 	}
 	for c := range p.busy {
-		c.interrupt(time.Now().Add(grace))
+		c.interrupt(time.Now().Add(interruptGrace))
 	}
 }
 
@@ -453,5 +453,5 @@ func (p *pool) drain() {
 	for _, c := range idle {
 		p.discard(c)
 	}
-	p.closes.Wait()
+	p.background.Wait()
 }

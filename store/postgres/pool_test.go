@@ -63,7 +63,7 @@ func TestCallsRecoverAlthoughTheirDeadlinesAreShorterThanALogin(t *testing.T) {
 				return err
 			}
 
-			e.pool.forget() // A stall has the same effect, because it interrupts the calls.
+			e.pool.dropIdle() // A stall has the same effect, because it interrupts the calls.
 			if err := call(); !errors.Is(err, context.DeadlineExceeded) {
 				t.Fatalf("the first call returned %v, but had no time for a login", err)
 			}
@@ -73,7 +73,7 @@ func TestCallsRecoverAlthoughTheirDeadlinesAreShorterThanALogin(t *testing.T) {
 			if err := call(); err != nil {
 				t.Errorf("with %d connections, calls still fail: %v", maxConns, err)
 			}
-			if open, slots := e.pool.open(), len(e.pool.slots); open != 1 || slots != 0 {
+			if open, slots := e.pool.connCount(), len(e.pool.slots); open != 1 || slots != 0 {
 				t.Errorf("the idle pool has %d connections, and %d slots in use", open, slots)
 			}
 		})
@@ -123,7 +123,7 @@ func TestRenewalAvoidsALoginOnlyWhileTheProcessIsShortOfCPU(t *testing.T) {
 				}
 				defer e.pool.put(get(ctx))
 				waited := time.Since(began).Truncate(10 * time.Millisecond) // On Windows, checking a connection takes 1 ms.
-				if open := e.pool.open(); waited != c.wantWait || open != c.wantOpen {
+				if open := e.pool.connCount(); waited != c.wantWait || open != c.wantOpen {
 					t.Errorf("the call waited %s, and %d connections are open; want %s and %d", waited, open, c.wantWait, c.wantOpen)
 				}
 			})

@@ -38,9 +38,9 @@ func (l lineage) follows(other lineage) bool {
 // primary is a running server that the pool has, or had.
 type primary struct {
 	lineage
-	id    string    // see sqlDatabaseID
-	place int       // in the pool's list
-	heard time.Time // when it last answered; under the pool's lock
+	id           string    // see sqlDatabaseID
+	place        int       // in the pool's list
+	lastResponse time.Time // when it last answered; under the pool's lock
 	// isSuperseded tells that the pool has left it for a later timeline. It is under the pool's lock.
 	isSuperseded bool
 
@@ -51,7 +51,7 @@ type primary struct {
 // isRestoredBy reports whether a server with an earlier timeline was put in the place of this one. An old primary has
 // been running all along, or comes back at its own address.
 func (p *primary) isRestoredBy(c *conn) bool {
-	return c.server.place == p.place && c.lineage.started.After(p.heard)
+	return c.server.place == p.place && c.lineage.started.After(p.lastResponse)
 }
 
 var (
@@ -77,7 +77,7 @@ func (p *pool) identify(ctx context.Context, c *conn) error {
 		return nil
 	}
 	stop := context.AfterFunc(ctx, func() { _ = c.in.SetDeadline(time.Now()) })
-	results, f := c.run(&job{stmts: []engine.Statement{askLineage}, texts: []*text{parse(askLineage.SQL)}, lost: engine.NotApplied, unprepared: true})
+	results, f := c.run(&job{stmts: []engine.Statement{askLineage}, texts: []*text{parse(askLineage.SQL)}, outcomeIfLost: engine.NotApplied, unprepared: true})
 	switch {
 	case !stop():
 		return ctx.Err()
@@ -107,7 +107,7 @@ func (p *pool) admit(c *conn) *failure {
 	before := p.primary
 	if before != nil && before.id == c.serverID {
 		c.primary = before
-		before.heard = time.Now()
+		before.lastResponse = time.Now()
 		p.mu.Unlock()
 		return nil
 	}
@@ -115,7 +115,7 @@ func (p *pool) admit(c *conn) *failure {
 		p.mu.Unlock()
 		p.logRefusal(c, errOldPrimary)
 		p.discard(c)
-		return &failure{outcome: engine.NotApplied, reason: engine.ErrUnavailable, again: patiently, err: fmt.Errorf("%s: %w", c.server.address(), errOldPrimary)}
+		return &failure{outcome: engine.NotApplied, reason: engine.ErrUnavailable, retry: retryWithBackoff, err: fmt.Errorf("%s: %w", c.server.address(), errOldPrimary)}
 	}
 	p.moveTo(c)
 	p.mu.Unlock()
@@ -128,8 +128,8 @@ func (p *pool) admit(c *conn) *failure {
 // logRefusal tells once for each server why it is not used.
 func (p *pool) logRefusal(c *conn, why error) {
 	p.mu.Lock()
-	isNews := p.refused != c.serverID
-	p.refused = c.serverID
+	isNews := p.lastRefusedID != c.serverID
+	p.lastRefusedID = c.serverID
 	p.mu.Unlock()
 	if isNews {
 		p.e.opts.logger.Warn("quorate: refusing to use a PostgreSQL server", "host", c.server.address(), "reason", why)
@@ -139,7 +139,7 @@ func (p *pool) logRefusal(c *conn, why error) {
 // moveTo leaves the pool's server for that of c. The caller holds mu.
 func (p *pool) moveTo(c *conn) {
 	before := p.primary
-	p.primary = &primary{lineage: c.lineage, id: c.serverID, place: c.server.place, heard: time.Now()}
+	p.primary = &primary{lineage: c.lineage, id: c.serverID, place: c.server.place, lastResponse: time.Now()}
 	p.primary.left, p.primary.leave = context.WithCancel(context.Background())
 	p.first, c.primary = c.server.place, p.primary
 	if before == nil {
@@ -147,7 +147,7 @@ func (p *pool) moveTo(c *conn) {
 	}
 	before.leave()
 	before.isSuperseded = c.lineage.follows(before.lineage)
-	p.discardIdle(func(*conn) bool { return true })
+	p.discardIdleIf(func(*conn) bool { return true })
 	for other := range p.busy {
 		other.severIfSuperseded()
 	}
@@ -175,17 +175,17 @@ func (p *pool) logMove(before lineage, c *conn) {
 }
 
 // openingSurvey is how long a host that does not answer holds up the opening of an engine.
-const openingSurvey = time.Second
+const primarySearchTimeout = time.Second
 
 // survey asks the other hosts whether one has a later timeline, and moves there if so.
-func (p *pool) survey(ctx context.Context) {
+func (p *pool) findNewerPrimary(ctx context.Context) {
 	p.mu.Lock()
 	current := p.primary
 	p.mu.Unlock()
 	if len(p.servers) == 1 || current.timeline == 0 {
 		return
 	}
-	servers, _ := p.current(ctx, true)
+	servers, _ := p.currentServers(ctx, true)
 	var asking sync.WaitGroup
 	for _, s := range servers {
 		if s.place != current.place {
@@ -212,12 +212,12 @@ func (p *pool) moveIfLater(ctx context.Context, s *server, current lineage) {
 
 // surveySoon starts a survey unless one is under way. Calls do not wait for it: the other hosts may well be
 // unreachable, since that too leaves commits unconfirmed.
-func (p *pool) surveySoon() {
-	if p.surveying.Swap(true) {
+func (p *pool) findNewerPrimarySoon() {
+	if p.findingPrimary.Swap(true) {
 		return
 	}
-	p.closes.Go(func() {
-		defer p.surveying.Store(false)
-		p.survey(p.ending)
+	p.background.Go(func() {
+		defer p.findingPrimary.Store(false)
+		p.findNewerPrimary(p.ending)
 	})
 }

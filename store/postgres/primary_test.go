@@ -57,7 +57,7 @@ func wantOn(t *testing.T, s *pgcluster.Server, key string) {
 // reconnect sends a pool's new connections to a server, and breaks those that it has.
 func reconnect(e *Engine, link *pgcluster.Proxy, to *pgcluster.Server) {
 	link.Redirect(to.Addr)
-	e.pool.forget()
+	e.pool.dropIdle()
 }
 
 func TestAPoolUsesOneServerAndNoOldPrimary(t *testing.T) {
@@ -96,7 +96,7 @@ func TestAPoolUsesOneServerAndNoOldPrimary(t *testing.T) {
 		link := linkTo(t, promoted)
 		e, log := openLogged(t, old.URLAt(link.Addr+","+old.Addr), WithRetryTimeout(time.Nanosecond))
 		link.Cut()
-		e.pool.forget()
+		e.pool.dropIdle()
 		_, err := e.Exec(t.Context(), []engine.Statement{put("back", 1)})
 		testkit.WantErr(t, err, engine.ErrNotApplied, engine.ErrUnavailable, errOldPrimary)
 		wantText(t, log.String(), "earlier timeline", old.Addr)
@@ -115,7 +115,7 @@ func TestAPoolUsesOneServerAndNoOldPrimary(t *testing.T) {
 
 	t.Run("Open takes the later one", func(t *testing.T) {
 		e, _ := openLogged(t, old.URL(promoted))
-		e.pool.survey(t.Context()) // on a busy machine, that of Open may have run out of time
+		e.pool.findNewerPrimary(t.Context()) // on a busy machine, that of Open may have run out of time
 		exec(t, e, put("opened", 1))
 		wantOn(t, promoted, "opened")
 	})

@@ -29,7 +29,7 @@ func limitIdleness(limit time.Duration) engine.Statement {
 var heartbeat = engine.Statement{SQL: "SELECT 'quorate: the transaction is still in use'"}
 
 // beatLater sets the timer of the next heartbeat. The caller holds mu.
-func (t *tx) beatLater() { t.pulse = time.AfterFunc(t.e.idleLimit/3, t.beat) }
+func (t *tx) beatLater() { t.heartbeatTimer = time.AfterFunc(t.e.idleLimit/3, t.beat) }
 
 func (t *tx) beat() {
 	t.mu.Lock()
@@ -37,11 +37,11 @@ func (t *tx) beat() {
 	if t.c == nil {
 		return
 	}
-	t.broken = t.with(t.wanted, func(c *conn) *failure {
+	t.heartbeatFailure = t.with(t.heartbeatCtx, func(c *conn) *failure {
 		_, f := t.e.runAfter(c, nil, []engine.Statement{heartbeat}, engine.NotApplied)
 		return f
 	})
-	if t.broken != nil {
+	if t.heartbeatFailure != nil {
 		t.rollback()
 		return
 	}
@@ -53,6 +53,6 @@ func (t *tx) lock(ctx context.Context) {
 	if t.mu.TryLock() {
 		return
 	}
-	defer context.AfterFunc(ctx, t.abandon)()
+	defer context.AfterFunc(ctx, t.cancelHeartbeats)()
 	t.mu.Lock()
 }

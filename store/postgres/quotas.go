@@ -95,11 +95,11 @@ func (e *Engine) admit(ctx context.Context, s heldup.Stage) (*quota, allowance, 
 	case heldup.First, heldup.Refused:
 		return nil, firstTry, nil
 	case heldup.Unbatched:
-		return &q.unbatched, firstTry, e.awaitTurn(ctx, &q.unbatched)
+		return &q.unbatched, firstTry, e.enterInOrder(ctx, &q.unbatched)
 	case heldup.OwnTransaction:
 		queueing, cancel := heldup.WithQueueTimeout(ctx)
 		defer cancel()
-		return &q.ownTransactions, firstTry, e.awaitTurn(queueing, &q.ownTransactions)
+		return &q.ownTransactions, firstTry, e.enterInOrder(queueing, &q.ownTransactions)
 	case heldup.Suspect:
 		in, a = &q.searching, searching
 	case heldup.Slow:
@@ -120,7 +120,7 @@ func (e *Engine) admit(ctx context.Context, s heldup.Stage) (*quota, allowance, 
 
 // awaitTurn enters a quota in order of arrival. A timeout matches ErrUnavailable, because the request may succeed
 // later.
-func (e *Engine) awaitTurn(ctx context.Context, q *quota) *failure {
+func (e *Engine) enterInOrder(ctx context.Context, q *quota) *failure {
 	f := e.enter(ctx, q, 0)
 	if f != nil && f.reason == nil && errors.Is(ctx.Err(), context.DeadlineExceeded) {
 		f.reason, f.err = engine.ErrUnavailable, fmt.Errorf("%w: %w", heldup.ErrNoTurn, f.err)
@@ -168,21 +168,21 @@ func (e *Engine) enter(ctx context.Context, q *quota, tries int) (f *failure) {
 		q.mu.Unlock()
 		return nil
 	}
-	turn, queue := make(chan struct{}), &q.queues[min(tries, priorityLevels-1)]
-	place := queue.PushBack(turn)
+	admitted, queue := make(chan struct{}), &q.queues[min(tries, priorityLevels-1)]
+	place := queue.PushBack(admitted)
 	q.mu.Unlock()
 	select {
-	case <-turn:
+	case <-admitted:
 		return nil
 	case <-ctx.Done():
-		f = ended(ctx)
+		f = contextFailure(ctx)
 	case <-e.pool.ending.Done():
 		f = closedFailure()
 	}
 	q.mu.Lock()
 	defer q.mu.Unlock()
 	select {
-	case <-turn:
+	case <-admitted:
 		return nil // The call was admitted meanwhile. It will notice the cancellation, and leave the quota.
 	default:
 		queue.Remove(place)

@@ -17,32 +17,32 @@ var closeOwnCursor = boundary("CLOSE quorate_commits")
 
 // isRefusedByBoundary reports whether the server has refused one of the statements around those of a commit. f may be nil.
 func isRefusedByBoundary(f *failure) bool {
-	if f == nil || !f.ofBoundary {
+	if f == nil || !f.inBoundary {
 		return false
 	}
 	_, isRefused := errors.AsType[*engine.StatementError](f.err)
 	// The server's statement_timeout does not hold for the triggers that COMMIT runs.
-	haveTriggersTimedOut := f.ofApplication && f.code == "57014"
+	haveTriggersTimedOut := f.inApplication && f.code == "57014"
 	return isRefused || haveTriggersTimedOut
 }
 
 // runToRealEnd runs a request with a single commit, behind whose statements there is no boundary.
-func (e *Engine) runToRealEnd(c *conn, stmts []engine.Statement, mayReset bool) ([]engine.Result, *failure) {
+func (e *Engine) runWithoutBoundary(c *conn, stmts []engine.Statement, mayReset bool) ([]engine.Result, *failure) {
 	iso, f := e.newIsolation(c, limits{}, false, mayReset)
 	if f != nil {
 		return nil, f
 	}
-	iso.form = realEnd
+	iso.form = withoutBoundary
 	return e.commitAndReset(c, frame(stmts, allowance{}, iso), iso)
 }
 
 // addLastCommit begins a commit as addCommits does, and leaves its end to the server.
-func (f *framed) addLastCommit(stmts []engine.Statement, iso *isolation) {
-	f.first = []engine.Statement{iso.declare([]row{rowKeep, rowRestore}), nextRow}
+func (f *framed) addCommitWithoutBoundary(stmts []engine.Statement, iso *isolation) {
+	f.first = []engine.Statement{iso.declare([]cursorRow{rowKeep, rowRestore}), nextRow}
 	if iso.mayReset {
 		f.add(resetSettings)
 	} else {
-		f.add(asOnTheServer)
+		f.add(useServerSettings)
 	}
 	f.add(nextRow)
 	f.add(closeOwnCursor)

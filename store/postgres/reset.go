@@ -47,7 +47,7 @@ func (e *Engine) commitAndReset(c *conn, list framed, iso *isolation) ([]engine.
 
 // wipesKeptSettings reports whether the reset's RESET ALL wipes settings that must be made again. It leaves the identity alone.
 func (iso *isolation) wipesKeptSettings() bool {
-	return iso.mayReset && !slices.Equal(iso.session.kept, identity)
+	return iso.mayReset && !slices.Equal(iso.session.kept, identitySettings)
 }
 
 // restoreKept returns the statement that makes the session's own settings again. source is an expression for their values.
@@ -73,5 +73,5 @@ func (iso *isolation) resetSession(restore engine.Statement) []engine.Statement 
 	if len(iso.session.off) > 0 {
 		stmts = append(stmts, iso.resume())
 	}
-	return append(stmts, end)
+	return append(stmts, commitTx)
 }

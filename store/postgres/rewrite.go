@@ -11,13 +11,13 @@ import (
 
 // text is a statement's text, taken apart at its parameters.
 type text struct {
-	sql    string
-	parts  []string // what stands between the parameters, one more than there are
-	params []int    // the argument of each parameter, from 0
-	count  int      // arguments
-	plain  bool     // a statement that the server can prepare before those in front of it have run
-	reads  bool     // a SELECT that neither locks rows nor makes a table
-	bounds bool     // begins or ends a transaction
+	sql           string
+	parts         []string // what stands between the parameters, one more than there are
+	params        []int    // the argument of each parameter, from 0
+	count         int      // arguments
+	isPreparable  bool     // a statement that the server can prepare before those in front of it have run
+	isPlainSelect bool     // a SELECT that neither locks rows nor makes a table
+	controlsTx    bool     // begins or ends a transaction
 
 	counted atomic.Pointer[text] // see counting
 }
@@ -39,27 +39,27 @@ func parse(sql string) *text {
 			}
 			n = v - 1
 		}
-		t.parts = append(t.parts, t.apart(sql[from:l.Start], true))
+		t.parts = append(t.parts, t.padPart(sql[from:l.Start], true))
 		t.params = append(t.params, n)
 		t.count = max(t.count, n+1)
 		from = l.End
 	}
-	t.parts = append(t.parts, t.apart(sql[from:], false))
+	t.parts = append(t.parts, t.padPart(sql[from:], false))
 	switch firstWord(sql) {
 	case "SELECT":
-		t.plain, t.reads = true, !hasWord(sql, "INTO", "FOR")
+		t.isPreparable, t.isPlainSelect = true, !hasWord(sql, "INTO", "FOR")
 	case "INSERT", "UPDATE", "DELETE", "MERGE", "WITH", "VALUES":
-		t.plain = true
+		t.isPreparable = true
 	case "BEGIN", "COMMIT":
-		t.plain, t.bounds = true, true
+		t.isPreparable, t.controlsTx = true, true
 	case "START", "END", "ROLLBACK", "ABORT", "SAVEPOINT", "RELEASE", "PREPARE":
-		t.bounds = true
+		t.controlsTx = true
 	}
 	return t
 }
 
 // apart keeps the next part from running into the parameters around it: LIMIT$1 would be one name.
-func (t *text) apart(part string, beforeParam bool) string {
+func (t *text) padPart(part string, beforeParam bool) string {
 	if len(t.parts) > 0 && part != "" && sqllex.Joins(part[0]) {
 		part = " " + part
 	}

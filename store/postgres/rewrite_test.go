@@ -73,8 +73,8 @@ func TestStatementsThatDependOnOthersAreNotPrepared(t *testing.T) {
 		"EXPLAIN SELECT 1":            {false, false},
 		"":                            {false, false},
 	} {
-		if p := parse(sql); p.plain != want[0] || p.reads != want[1] {
-			t.Errorf("%q: plain %t, reads %t", sql, p.plain, p.reads)
+		if p := parse(sql); p.isPreparable != want[0] || p.isPlainSelect != want[1] {
+			t.Errorf("%q: plain %t, reads %t", sql, p.isPreparable, p.isPlainSelect)
 		}
 	}
 }

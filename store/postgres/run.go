@@ -22,7 +22,7 @@ type job struct {
 	texts []*text
 	// lost is what became of the statements if the connection breaks after they
 	// were sent.
-	lost engine.Outcome
+	outcomeIfLost engine.Outcome
 	// commits says that a COMMIT ends the transaction, not the end of the message.
 	commits bool
 	// afterCommit is how many statements follow that COMMIT. Their results and errors are discarded: see wakeup.go.
@@ -33,21 +33,21 @@ type job struct {
 
 // newJob looks at statements before anything is sent.
 func (e *Engine) newJob(stmts []engine.Statement, lost engine.Outcome) (*job, *failure) {
-	j := &job{stmts: stmts, texts: make([]*text, len(stmts)), lost: lost, unprepared: e.unprepared.Load()}
+	j := &job{stmts: stmts, texts: make([]*text, len(stmts)), outcomeIfLost: lost, unprepared: e.unprepared.Load()}
 	for i := range stmts {
 		t := e.texts.get(stmts[i].SQL)
 		if stmts[i].Arrays {
 			if err := checkArrays(&stmts[i]); err != nil {
-				return nil, unfit(i, err)
+				return nil, invalidStatement(i, err)
 			}
 		}
 		if t.count != width(&stmts[i]) {
-			return nil, unfit(i, fmt.Errorf("%d parameters for %d arguments", t.count, width(&stmts[i])))
+			return nil, invalidStatement(i, fmt.Errorf("%d parameters for %d arguments", t.count, width(&stmts[i])))
 		}
 		for n, v := range stmts[i].Args {
 			if s, ok := v.Text(); ok {
 				if err := checkText(s); err != nil {
-					return nil, unfit(i, fmt.Errorf("parameter %d: %w", n+1, err))
+					return nil, invalidStatement(i, fmt.Errorf("parameter %d: %w", n+1, err))
 				}
 			}
 		}
@@ -56,7 +56,7 @@ func (e *Engine) newJob(stmts []engine.Statement, lost engine.Outcome) (*job, *f
 		}
 		j.texts[i] = t
 		// A statement on a table that one before it makes cannot be prepared.
-		j.unprepared = j.unprepared || !t.plain && stmts[i].Name != nameBoundary
+		j.unprepared = j.unprepared || !t.isPreparable && stmts[i].Name != nameBoundary
 	}
 	return j, nil
 }
@@ -70,7 +70,7 @@ func (j *job) last() int {
 }
 
 // unfit builds the failure of a statement that cannot be sent.
-func unfit(index int, err error) *failure {
+func invalidStatement(index int, err error) *failure {
 	return &failure{outcome: engine.NotApplied, err: &engine.StatementError{Index: index, Message: err.Error()}}
 }
 
@@ -84,12 +84,12 @@ func (e *Engine) runAfter(c *conn, setup, stmts []engine.Statement, lost engine.
 	if f == nil {
 		results, f = c.run(j)
 	}
-	return results, shifted(f, len(setup), len(stmts))
+	return results, adjustStatementIndex(f, len(setup), len(stmts))
 }
 
 // inquire returns the values of a query that the engine can do without, or none if the server refuses it.
-func (e *Engine) inquire(c *conn, query engine.Statement) ([]engine.Value, *failure) {
-	results, f := e.inquireAll(c, []engine.Statement{query})
+func (e *Engine) queryOptional(c *conn, query engine.Statement) ([]engine.Value, *failure) {
+	results, f := e.queryAllOptional(c, []engine.Statement{query})
 	if len(results) == 0 {
 		return nil, f
 	}
@@ -97,13 +97,13 @@ func (e *Engine) inquire(c *conn, query engine.Statement) ([]engine.Value, *fail
 }
 
 // inquireAll is inquire for several queries. It returns a result for each, or none.
-func (e *Engine) inquireAll(c *conn, queries []engine.Statement) ([]engine.Result, *failure) {
+func (e *Engine) queryAllOptional(c *conn, queries []engine.Statement) ([]engine.Result, *failure) {
 	setup := e.readSettings(true)
 	results, f := e.runAfter(c, setup, queries, engine.NotApplied)
 	switch {
 	case f == nil:
 		return results[len(setup):], nil
-	case c.retired || f.again == stale || c.wasInterrupted():
+	case c.retired || f.retry == retryOnNewConn || c.wasInterrupted():
 		return nil, f
 	}
 	return nil, nil
@@ -111,8 +111,8 @@ func (e *Engine) inquireAll(c *conn, queries []engine.Statement) ([]engine.Resul
 
 // safely runs body, and survives a panic in it.
 func (c *conn) safely(body func(*conn) *failure) (f *failure) {
-	c.lost = engine.NotApplied
-	defer c.recover(func(err error) { f = &failure{outcome: c.lost, reason: engine.ErrProtocol, err: err} })
+	c.outcomeIfLost = engine.NotApplied
+	defer c.recover(func(err error) { f = &failure{outcome: c.outcomeIfLost, reason: engine.ErrProtocol, err: err} })
 	return body(c)
 }
 
@@ -142,17 +142,17 @@ func (c *conn) run(j *job) (_ []engine.Result, f *failure) {
 	if err := c.send(p, j, plans, types); err != nil {
 		_ = p.Close()
 		if j.commits {
-			return nil, c.broken(j.lost, err)
+			return nil, c.broken(j.outcomeIfLost, err)
 		}
 		return nil, c.broken(engine.NotApplied, err)
 	}
 	results, f := c.receive(p, j, plans)
 	// Close reads the remaining replies. If the connection breaks meanwhile, the driver closes it, and the pool drops it.
 	if err := p.Close(); err != nil && f == nil && j.afterCommit == 0 {
-		f = c.broken(j.lost, err)
+		f = c.broken(j.outcomeIfLost, err)
 	}
 	if f == nil && c.unconfirmed {
-		f = &failure{outcome: j.lost, reason: engine.ErrUnavailable, err: errUnconfirmed, unconfirmed: true}
+		f = &failure{outcome: j.outcomeIfLost, reason: engine.ErrUnavailable, err: errUnconfirmed, unconfirmed: true}
 	}
 	if f != nil {
 		return nil, f
@@ -168,13 +168,13 @@ func (c *conn) receive(p *pgconn.Pipeline, j *job, plans []*prepared) ([]engine.
 		if err == nil {
 			rows, ok := got.(*pgconn.ResultReader)
 			if !ok {
-				return nil, c.broken(j.lost, unexpected("%T where the rows of a statement were expected", got))
+				return nil, c.broken(j.outcomeIfLost, unexpected("%T where the rows of a statement were expected", got))
 			}
 			var columns []string
 			if plans[i] != nil {
 				columns = plans[i].columns
 			}
-			err = c.take(rows, columns, &results[i])
+			err = c.readRows(rows, columns, &results[i])
 			if n := j.stmts[i].Expect; n > 0 {
 				results[i].RowsAffected = int64(n) // or it would have failed
 			}
@@ -183,13 +183,13 @@ func (c *conn) receive(p *pgconn.Pipeline, j *job, plans []*prepared) ([]engine.
 			if isOverdue(&j.stmts[i], err) {
 				return nil, overdueFailure()
 			}
-			if f := c.ownTrouble(i, &j.stmts[i], err); f != nil {
+			if f := c.applicationFailure(i, &j.stmts[i], err); f != nil {
 				return nil, f
 			}
-			f := c.failed(i, j.last(), j.lost, err)
-			f.ofBoundary = j.stmts[i].Name == nameBoundary
-			f.ofApplication = runsApplication(&j.stmts[i])
-			f.unknownLock = f.unknownLock && !mayTakeAnyLock(&j.stmts[i])
+			f := c.failed(i, j.last(), j.outcomeIfLost, err)
+			f.inBoundary = j.stmts[i].Name == nameBoundary
+			f.inApplication = runsApplication(&j.stmts[i])
+			f.mayBeTransientLock = f.mayBeTransientLock && !mayTakeAnyLock(&j.stmts[i])
 			if st := &j.stmts[i]; st.Name == appsql.Name && (f.reason == engine.ErrLocked || f.reason == engine.ErrInterrupted) {
 				f.err = &heldup.StatementError{SQL: st.SQL, Err: f.err}
 			}
@@ -204,17 +204,17 @@ func (c *conn) receive(p *pgconn.Pipeline, j *job, plans []*prepared) ([]engine.
 	}
 	got, err := p.GetResults()
 	if err != nil && j.commits { // the COMMIT has been answered, so this cannot say that it was undone
-		return nil, c.broken(j.lost, err)
+		return nil, c.broken(j.outcomeIfLost, err)
 	}
 	if err != nil {
-		f := c.failed(len(j.stmts), j.last(), j.lost, err)
+		f := c.failed(len(j.stmts), j.last(), j.outcomeIfLost, err)
 		if refused, ok := errors.AsType[*engine.StatementError](f.err); ok {
 			refused.Index-- // a constraint that was deferred to the end: there is no statement of that number
 		}
 		return nil, f
 	}
 	if _, ok := got.(*pgconn.PipelineSync); !ok {
-		return nil, c.broken(j.lost, unexpected("%T where the end of the transaction was expected", got))
+		return nil, c.broken(j.outcomeIfLost, unexpected("%T where the end of the transaction was expected", got))
 	}
 	return results, nil
 }
@@ -228,7 +228,7 @@ func unexpected(format string, args ...any) error {
 const valueSize = 32
 
 // take reads the rows of one statement.
-func (c *conn) take(rows *pgconn.ResultReader, columns []string, res *engine.Result) error {
+func (c *conn) readRows(rows *pgconn.ResultReader, columns []string, res *engine.Result) error {
 	fields := rows.FieldDescriptions()
 	if columns == nil {
 		columns = columnNames(fields)
@@ -297,7 +297,7 @@ var sessionCodes = []string{"26000", "28000", "28P01", "3D000", "42P05"}
 // ownTrouble returns a failure if a statement of the application has met what otherwise says that the
 // server cannot be used: it is out of memory or temporary space, say, or cannot reach a foreign server.
 // That holds up this statement alone. A pooler's errors name no routine.
-func (c *conn) ownTrouble(index int, st *engine.Statement, err error) *failure {
+func (c *conn) applicationFailure(index int, st *engine.Statement, err error) *failure {
 	pg, ok := errors.AsType[*pgconn.PgError](err)
 	isServersError := ok && pg.SeverityUnlocalized == "ERROR" && pg.Routine != ""
 	if !isServersError || !runsApplication(st) || st.Name == appsql.TxName {
@@ -310,10 +310,10 @@ func (c *conn) ownTrouble(index int, st *engine.Statement, err error) *failure {
 	if isMadeReadOnly || isFromFunction && slices.Contains(sessionCodes, pg.Code) {
 		return &failure{outcome: engine.NotApplied, code: pg.Code, err: &engine.StatementError{Index: index, Message: f.err.Error()}}
 	}
-	if pg.Code != "53400" && (f.again != patiently || f.reason != engine.ErrUnavailable) {
+	if pg.Code != "53400" && (f.retry != retryWithBackoff || f.reason != engine.ErrUnavailable) {
 		return nil
 	}
-	f.reason, f.again = engine.ErrInterrupted, never
+	f.reason, f.retry = engine.ErrInterrupted, noRetry
 	return f
 }
 
@@ -322,7 +322,7 @@ func (c *conn) broken(outcome engine.Outcome, err error) *failure {
 	c.retired = true
 	f := &failure{outcome: outcome, reason: reasonOf(err), err: fmt.Errorf("%w: %w", errLost, c.scrub.Error(err))}
 	if outcome == engine.NotApplied && f.reason == engine.ErrUnavailable {
-		f.again = stale
+		f.retry = retryOnNewConn
 	}
 	return f
 }
@@ -347,7 +347,7 @@ func (c *conn) prepare(j *job, plans []*prepared) *failure {
 			plan = nil
 		}
 		plans[i] = plan
-		if plan == nil && !among(j.stmts, missing, st) {
+		if plan == nil && !containsEquivalent(j.stmts, missing, st) {
 			missing = append(missing, i)
 		}
 	}
@@ -436,7 +436,7 @@ func (c *conn) skipResults(p *pgconn.Pipeline, n int) *failure {
 }
 
 // among reports whether one of the statements has the text and the types of st.
-func among(stmts []engine.Statement, index []int, st *engine.Statement) bool {
+func containsEquivalent(stmts []engine.Statement, index []int, st *engine.Statement) bool {
 	for _, i := range index {
 		if o := &stmts[i]; o.SQL == st.SQL && sameTypes(o, st) {
 			return true

@@ -43,7 +43,7 @@ var askSchemas = engine.Statement{SQL: "SELECT pg_catalog.concat(pg_catalog.curr
 	"(pg_catalog.pg_identify_object_as_address('pg_catalog.pg_class'::pg_catalog.regclass,pg_catalog.to_regclass('quorate_inbox'),0)).object_names[1]"}
 
 // judgeSchemas takes the result of askSchemas.
-func (o *options) judgeSchemas(found engine.Result) error {
+func (o *options) checkSchemas(found engine.Result) error {
 	row := found.Fields(0, 2)
 	first, _ := row[0].Text()
 	home, hasTables := row[1].Text()

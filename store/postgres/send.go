@@ -55,7 +55,7 @@ func (c *conn) send(p *pgconn.Pipeline, j *job, plans []*prepared, types map[str
 			switch plan := plans[i]; {
 			case plan != nil:
 				p.SendQueryStatement(plan.desc, a.values, a.formats, plan.formats)
-			case last.serves(st, a.types):
+			case last.matches(st, a.types):
 				p.SendQueryPrepared("", a.values, a.formats, nil)
 			default:
 				p.SendQueryParams(j.texts[i].render(st.Args), a.values, a.types, a.formats, nil)
@@ -65,7 +65,7 @@ func (c *conn) send(p *pgconn.Pipeline, j *job, plans []*prepared, types map[str
 		if to == len(j.stmts) {
 			p.SendPipelineSync()
 		}
-		c.lost = j.lost
+		c.outcomeIfLost = j.outcomeIfLost
 		if err := p.Flush(); err != nil {
 			return err // The driver may still use the buffer to say goodbye, so m is not shared again.
 		}
@@ -99,7 +99,7 @@ type unnamed struct {
 
 // serves reports whether st can run without being parsed again. The commits of a batch often have the same
 // statement, and its tables cannot change while the transaction has them locked.
-func (u *unnamed) serves(st *engine.Statement, types []uint32) bool {
+func (u *unnamed) matches(st *engine.Statement, types []uint32) bool {
 	if u.st == nil {
 		return false
 	}

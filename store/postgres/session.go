@@ -25,7 +25,7 @@ func (s *server) connect(ctx context.Context, pooled bool, p *pool) (_ *conn, er
 	o := p.e.opts
 	ctx, cancel := context.WithTimeout(ctx, s.cfg.ConnectTimeout)
 	defer cancel()
-	c := &conn{server: s, givenUp: p.givenUp, maxAnswer: o.maxResponse, scrub: s.scrub, log: o.logger, born: time.Now(), statements: newStatements()}
+	c := &conn{server: s, givenUp: p.givenUp, maxResponse: o.maxResponse, scrub: s.scrub, log: o.logger, born: time.Now(), statements: newStatements()}
 	defer func() {
 		if err != nil && c.in != nil {
 			_ = c.in.Close()
@@ -42,7 +42,7 @@ func (s *server) connect(ctx context.Context, pooled bool, p *pool) (_ *conn, er
 				return nil, err
 			}
 			c.in = &meter{Conn: nc, born: time.Now(), window: watchWindow(nc), onDead: func() { p.endSiblings(s) }}
-			c.in.left.Store(maxHandshake)
+			c.in.remaining.Store(maxHandshake)
 			return c.in, nil
 		}
 		// It is for a request to cancel, which the driver also sends by itself.
@@ -72,7 +72,7 @@ func (s *server) connect(ctx context.Context, pooled bool, p *pool) (_ *conn, er
 // dialToCancel opens the connection for a request to cancel, and limits how long it lasts. The driver's own limit is
 // 15 seconds, which Close would have to wait for.
 func (c *conn) dialToCancel(dial pgconn.DialFunc, network, address string) (net.Conn, error) {
-	ctx, cancel := context.WithTimeout(c.givenUp, patience)
+	ctx, cancel := context.WithTimeout(c.givenUp, cleanupTimeout)
 	nc, err := dial(ctx, network, address)
 	if err != nil {
 		cancel()
@@ -88,7 +88,7 @@ func (c *conn) dialToCancel(dial pgconn.DialFunc, network, address string) (net.
 // setUp makes a new connection ready. The application's hook comes first, so that the checks see the search
 // path and the role that it has set.
 func (s *server) setUp(ctx context.Context, c *conn, pooled bool, o *options) error {
-	changed, err := o.model.afterConnect(ctx, c)
+	changed, err := o.appPool.afterConnect(ctx, c)
 	if err != nil {
 		return err
 	}
@@ -103,7 +103,7 @@ func (s *server) setUp(ctx context.Context, c *conn, pooled bool, o *options) er
 	if !changed {
 		return nil
 	}
-	return o.model.adopt(ctx, c, pooled)
+	return o.appPool.adopt(ctx, c, pooled)
 }
 
 // check refuses servers that cannot be used.
@@ -130,7 +130,7 @@ func (s *server) check(ctx context.Context, c *conn, pooled bool, o *options) er
 	if o.schema != "" {
 		setup = append(setup, askSchemas)
 	}
-	j := &job{stmts: append(setup, o.inspection()...), lost: engine.NotApplied, unprepared: true}
+	j := &job{stmts: append(setup, o.inspection()...), outcomeIfLost: engine.NotApplied, unprepared: true}
 	j.stmts = slices.Insert(j.stmts, len(j.stmts)-1, sessionOrigin, setPlanner) // under the inspection's search_path
 	for _, st := range j.stmts {
 		j.texts = append(j.texts, parse(st.SQL))
@@ -148,7 +148,7 @@ func (s *server) check(ctx context.Context, c *conn, pooled bool, o *options) er
 	c.serverID, _ = found[2].Text()
 	c.session = newSessionState(results[0], results[len(results)-2], pooled)
 	c.session.noteOrigin(results[len(results)-3], c.pg.PID(), pooled)
-	c.unsynced = found[3] == engine.Text("off")
+	c.commitsAsync = found[3] == engine.Text("off")
 	switch session := found[0]; {
 	case session == engine.Text("standby"):
 		return errStandby
@@ -156,11 +156,11 @@ func (s *server) check(ctx context.Context, c *conn, pooled bool, o *options) er
 		return errSettingsIgnored
 	}
 	if o.schema != "" {
-		if err := o.judgeSchemas(results[len(setup)-1]); err != nil {
+		if err := o.checkSchemas(results[len(setup)-1]); err != nil {
 			return err
 		}
 	}
-	return c.judge(results)
+	return c.checkOwners(results)
 }
 
 // inspection finds out whether the server is a standby, whether the session lacks the settings
@@ -182,7 +182,7 @@ func (o *options) inspection() []engine.Statement {
 const sqlDatabaseID = "pg_catalog.concat(EXTRACT(epoch FROM pg_catalog.pg_postmaster_start_time()),' ',pg_catalog.current_database())"
 
 // judge returns an error if the inspection, whose results are the last, found something.
-func (c *conn) judge(results []engine.Result) error {
+func (c *conn) checkOwners(results []engine.Result) error {
 	found := &results[len(results)-1]
 	if found.Len() == 0 {
 		return nil

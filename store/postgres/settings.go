@@ -29,7 +29,7 @@ const (
 )
 
 // asOnTheServer undoes the engine's settings for the rest of the transaction.
-var asOnTheServer = engine.Statement{
+var useServerSettings = engine.Statement{
 	SQL: "SELECT pg_catalog.set_config('" + strings.Join(plannerOff, "',NULL,true),pg_catalog.set_config('") + "',NULL,true)," +
 		"pg_catalog.set_config('default_toast_compression',NULL,true)"}
 
@@ -65,7 +65,7 @@ func frameInteractive(stmts []engine.Statement) framed {
 		return framed{stmts: stmts}
 	}
 	f := framed{stmts: slices.Clone(stmts[:first])}
-	f.add(asOnTheServer)
+	f.add(useServerSettings)
 	f.stmts = append(f.stmts, stmts[first:]...)
 	return f
 }
@@ -99,10 +99,10 @@ func frame(stmts []engine.Statement, a allowance, iso *isolation) framed {
 	switch iso.form {
 	case withCursor:
 		f.addCommits(stmts[first:end], iso)
-	case lone:
-		f.addLoneCommit(stmts[first:end], iso)
-	case realEnd:
-		f.addLastCommit(stmts[first:end], iso)
+	case withoutCursor:
+		f.addCommitWithoutCursor(stmts[first:end], iso)
+	case withoutBoundary:
+		f.addCommitWithoutBoundary(stmts[first:end], iso)
 	}
 	f.stmts = append(f.stmts, stmts[end:]...)
 	if iso.session.hasCitus {
@@ -115,7 +115,7 @@ func frame(stmts []engine.Statement, a allowance, iso *isolation) framed {
 
 // addCommits adds the application's statements, with a boundary around those of each commit.
 func (f *framed) addCommits(stmts []engine.Statement, iso *isolation) {
-	rows := []row{rowKeep}
+	rows := []cursorRow{rowKeep}
 	restore := func() {
 		if iso.mayReset {
 			f.add(resetSettings)
@@ -132,7 +132,7 @@ func (f *framed) addCommits(stmts []engine.Statement, iso *isolation) {
 		restore()
 	}
 	if !iso.mayReset {
-		f.add(asOnTheServer)
+		f.add(useServerSettings)
 	}
 	restore()
 	unchecked := 0

@@ -17,26 +17,26 @@ import (
 
 func TestAShareFollowsTheCensus(t *testing.T) {
 	faketime.Test(t, func(t *testing.T) {
-		s := newShare(16)
+		s := newConcurrencyLimit(16)
 		for range 40 {
-			go s.await(t.Context())
+			go s.acquire(t.Context())
 		}
 		synctest.Wait()
 		for _, step := range []struct {
-			census
+			sessionCount
 			size    int
 			listens bool
 		}{
-			{census{sessions: 50, free: 40}, 3, true},
-			{census{sessions: 20, free: 70}, 16, true},
-			{census{sessions: 50, free: 40}, 16, true},
-			{census{sessions: 70, free: 20}, 3, true},
-			{census{sessions: 20, free: 0}, 1, false},
-			{census{sessions: 20, free: 1}, 1, false},
-			{census{sessions: 70, free: 20}, 3, true},
+			{sessionCount{sessions: 50, free: 40}, 3, true},
+			{sessionCount{sessions: 20, free: 70}, 16, true},
+			{sessionCount{sessions: 50, free: 40}, 16, true},
+			{sessionCount{sessions: 70, free: 20}, 3, true},
+			{sessionCount{sessions: 20, free: 0}, 1, false},
+			{sessionCount{sessions: 20, free: 1}, 1, false},
+			{sessionCount{sessions: 70, free: 20}, 3, true},
 		} {
 			for range 20 {
-				s.resize(step.census, s.size)
+				s.resize(step.sessionCount, s.size)
 			}
 			if listens := s.listening.Err() == nil; s.size != step.size || listens != step.listens {
 				t.Errorf("%+v: size %d, listens %t", step, s.size, listens)
@@ -47,18 +47,18 @@ func TestAShareFollowsTheCensus(t *testing.T) {
 
 func TestSlowCallsDelayOthersByOneTurnAtMost(t *testing.T) {
 	faketime.Test(t, func(t *testing.T) {
-		s := newShare(16)
+		s := newConcurrencyLimit(16)
 		for range 40 {
 			go s.enter(t.Context())
 		}
 		synctest.Wait()
-		for _, want := range []time.Duration{maxTurn, 0} {
+		for _, want := range []time.Duration{permitTimeout, 0} {
 			began := time.Now()
 			s.enter(t.Context())()
 			if got := time.Since(began); got != want {
 				t.Errorf("waited %v, want %v", got, want)
 			}
-			time.Sleep(2 * maxTurn)
+			time.Sleep(2 * permitTimeout)
 		}
 	})
 }
@@ -80,11 +80,11 @@ func TestOpenTransactionsHoldNoTurnAndIdleConnectionsClose(t *testing.T) {
 		for _, tx := range txs {
 			tx.Rollback()
 		}
-		if waited := time.Since(began); waited >= maxTurn || e.pool.open() != len(txs) {
-			t.Errorf("%d connections after %v", e.pool.open(), waited)
+		if waited := time.Since(began); waited >= permitTimeout || e.pool.connCount() != len(txs) {
+			t.Errorf("%d connections after %v", e.pool.connCount(), waited)
 		}
 		time.Sleep(maxIdle + time.Second)
-		if n := e.pool.open(); n != 1 {
+		if n := e.pool.connCount(); n != 1 {
 			t.Errorf("%d idle connections stay, want 1", n)
 		}
 	})

@@ -20,7 +20,7 @@ import (
 type probing struct {
 	keepAlive net.KeepAliveConfig // a negative number leaves the choice to the system
 	// unanswered is for how long what was sent may go without an acknowledgement. Zero leaves that to the system.
-	unanswered time.Duration
+	userTimeout time.Duration
 }
 
 // probing by default notices silence within about ten seconds.
@@ -34,7 +34,7 @@ func (k clientKeys) probing() probing {
 			silence = int(min(int64(idle)+int64(interval)*int64(count)-1, 1<<20)) // less would cut the probes short
 		}
 	}
-	p.unanswered = time.Duration(max(0, k.number("tcp_user_timeout", silence*1000))) * time.Millisecond
+	p.userTimeout = time.Duration(max(0, k.number("tcp_user_timeout", silence*1000))) * time.Millisecond
 	return p
 }
 
@@ -42,7 +42,7 @@ func (k clientKeys) probing() probing {
 func (k clientKeys) dialer() *net.Dialer {
 	p := k.probing()
 	return &net.Dialer{KeepAlive: -1, KeepAliveConfig: p.keepAlive, Control: func(network, _ string, raw syscall.RawConn) error {
-		setUserTimeout(network, raw, int(p.unanswered.Milliseconds()))
+		setUserTimeout(network, raw, int(p.userTimeout.Milliseconds()))
 		return nil
 	}}
 }
@@ -57,7 +57,7 @@ func (p probing) around(dial pgconn.DialFunc) pgconn.DialFunc {
 		if tcp, ok := innermost(nc).(*net.TCPConn); ok {
 			_ = tcp.SetKeepAliveConfig(p.keepAlive) // as in a net.Dialer, a system may lack some of it
 			if raw, err := tcp.SyscallConn(); err == nil {
-				setUserTimeout("tcp", raw, int(p.unanswered.Milliseconds()))
+				setUserTimeout("tcp", raw, int(p.userTimeout.Milliseconds()))
 			}
 		}
 		return nc, nil
@@ -86,7 +86,7 @@ func (p probing) onServer(params map[string]string) map[string]string {
 		"tcp_keepalives_idle":     int64(p.keepAlive.Idle / time.Second),
 		"tcp_keepalives_interval": int64(p.keepAlive.Interval / time.Second),
 		"tcp_keepalives_count":    int64(p.keepAlive.Count),
-		"tcp_user_timeout":        p.unanswered.Milliseconds(),
+		"tcp_user_timeout":        p.userTimeout.Milliseconds(),
 	} {
 		if n > 0 {
 			settings[name] = strconv.FormatInt(n, 10)
@@ -132,14 +132,14 @@ func isDead(err error) bool {
 // It spares those that have heard from the server lately. It also spares calls that began before the silence did:
 // they may be slow statements, and if not, their own probing is about to end them.
 func (p *pool) endSiblings(dead *server) {
-	silence := dead.probing.unanswered
+	silence := dead.probing.userTimeout
 	if silence == 0 {
 		return
 	}
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	isQuiet := func(c *conn) bool { return c.in.quietFor() >= silence/2 }
-	p.discardIdle(isQuiet)
+	p.discardIdleIf(isQuiet)
 	for c := range p.busy {
 		if isQuiet(c) && !c.isInUseFor(silence) {
 			c.in.sever(errSiblingDead)

@@ -180,7 +180,7 @@ func TestADeadConnectionEndsItsSilentSiblings(t *testing.T) {
 		if f := ask(waiting); f == nil || !strings.Contains(f.Error(), errSiblingDead.Error()) {
 			t.Errorf("the silent sibling: %v", f)
 		}
-		if n := e.pool.open(); n != 4 {
+		if n := e.pool.connCount(); n != 4 {
 			t.Errorf("%d connections are left, want all but the idle one", n)
 		}
 		for _, c := range []*conn{slow, lively} {

@@ -18,7 +18,7 @@ const otherServer = "quorate has reached another server: "
 
 // beforeWrite returns what a transaction that writes has to begin with.
 func (e *Engine) beforeWrite(c *conn) ([]engine.Statement, *failure) {
-	if last := e.numbered.Load(); last == nil || *last != c.serverID {
+	if last := e.sequencesCheckedOn.Load(); last == nil || *last != c.serverID {
 		if f := e.mendSequences(c); f != nil {
 			return nil, f
 		}
@@ -41,7 +41,7 @@ func isOtherServer(f *failure) bool {
 
 // mendSequences succeeds if the sequences of c's server are not behind, or no longer.
 func (e *Engine) mendSequences(c *conn) *failure {
-	moved, err := sequences.Mend(func(stmts ...engine.Statement) ([]engine.Result, error) { return e.runBeforehand(c, stmts...) })
+	moved, err := sequences.Mend(func(stmts ...engine.Statement) ([]engine.Result, error) { return e.runPreflight(c, stmts...) })
 	if f, ok := errors.AsType[*failure](err); ok {
 		f.err = fmt.Errorf("compare the sequences with their tables: %v", f.err) // it must not pass for the refusal of a caller's statement
 		return f
@@ -52,13 +52,13 @@ func (e *Engine) mendSequences(c *conn) *failure {
 	if moved {
 		e.opts.logger.Warn("quorate: sequences were behind their tables, as after logical replication, and have been advanced")
 	}
-	e.numbered.Store(new(c.serverID))
+	e.sequencesCheckedOn.Store(new(c.serverID))
 	return nil
 }
 
 // runBeforehand runs statements of the engine's own on the server of c's login, before anything of the caller's is sent. An
 // error is a *failure.
-func (e *Engine) runBeforehand(c *conn, stmts ...engine.Statement) ([]engine.Result, error) {
+func (e *Engine) runPreflight(c *conn, stmts ...engine.Statement) ([]engine.Result, error) {
 	setup := append(e.readSettings(true), e.sameServer(c)...)
 	j, f := e.newJob(slices.Concat(setup, stmts), engine.NotApplied)
 	if f != nil {

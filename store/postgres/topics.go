@@ -76,18 +76,18 @@ func (e *Engine) subscribe(ctx context.Context, c *conn, channel string) error {
 // await waits for a notification that concerns the listener of a channel.
 func (e *Engine) await(ctx context.Context, c *conn, channel string) error {
 	for {
-		if err := c.pg.WaitForNotification(ctx); err != nil || c.heard.Channel != topic.Channel {
+		if err := c.pg.WaitForNotification(ctx); err != nil || c.lastNotification.Channel != topic.Channel {
 			return err
 		}
 		e.pacer.SawBroadcast()
 		// The caller renews the allowance of bytes.
-		if c.heard.Payload != paced || enginectx.Topics(ctx, channel) == nil || c.in.left.Load() < c.maxAnswer/2 {
+		if c.lastNotification.Payload != paced || enginectx.Topics(ctx, channel) == nil || c.in.remaining.Load() < c.maxResponse/2 {
 			return nil
 		}
 	}
 }
 
-func (c *conn) notification(_ *pgconn.PgConn, n *pgconn.Notification) { c.heard = *n }
+func (c *conn) notification(_ *pgconn.PgConn, n *pgconn.Notification) { c.lastNotification = *n }
 
 func channelsOf(topics []topic.Topic) []string {
 	channels := make([]string, len(topics))

@@ -24,10 +24,10 @@ type tx struct {
 	wakeUps []engine.Statement // held back until Commit
 
 	// See pulse.go.
-	pulse   *time.Timer     // may be nil
-	broken  *failure        // of a heartbeat
-	wanted  context.Context // of the heartbeats
-	abandon context.CancelFunc
+	heartbeatTimer   *time.Timer     // may be nil
+	heartbeatFailure *failure        // of a heartbeat
+	heartbeatCtx     context.Context // of the heartbeats
+	cancelHeartbeats context.CancelFunc
 
 	// Of a transaction that was begun at a stage of package heldup, until its first Exec has ended:
 	opening *allowance
@@ -47,7 +47,7 @@ var beginTx = engine.Statement{SQL: "BEGIN ISOLATION LEVEL READ COMMITTED"}
 // SIGSTOP or a debugger. If the session has an idle_in_transaction_session_timeout, that applies
 // instead, even to a process that is merely slow.
 func (e *Engine) Begin(ctx context.Context) (engine.Tx, error) {
-	t, m := &tx{e: e}, patient|keeping
+	t, m := &tx{e: e}, waitForServer|keepConn
 	stage, _ := heldup.Of(ctx)
 	if f := e.enter(ctx, &e.quotas.txs, stage.Tries); f != nil {
 		return nil, f.toError("begin")
@@ -64,7 +64,7 @@ func (e *Engine) Begin(ctx context.Context) (engine.Tx, error) {
 	if in != nil {
 		m |= hasQuota
 	}
-	needsPulse := false
+	needsHeartbeat := false
 	err := e.do(ctx, "begin", m, func(c *conn) *failure {
 		guard, f := e.beforeWrite(c)
 		if f != nil {
@@ -73,21 +73,21 @@ func (e *Engine) Begin(ctx context.Context) (engine.Tx, error) {
 		stmts := slices.Concat([]engine.Statement{beginTx}, guard, e.writeSettings("0", false), []engine.Statement{limitIdleness(e.idleLimit)})
 		results, f := e.runAfter(c, nil, stmts, engine.NotApplied)
 		if f == nil {
-			t.c, needsPulse = c, results[len(stmts)-1].Len() > 0
+			t.c, needsHeartbeat = c, results[len(stmts)-1].Len() > 0
 		}
 		return f
 	})
 	if err != nil {
-		t.opened()
+		t.endOpening()
 		e.quotas.txs.leave()
 		return nil, err
 	}
-	t.wanted, t.abandon = context.WithCancel(context.Background())
+	t.heartbeatCtx, t.cancelHeartbeats = context.WithCancel(context.Background())
 	e.mu.Lock()
-	if e.open == nil {
-		e.open = make(map[*tx]struct{})
+	if e.openTxs == nil {
+		e.openTxs = make(map[*tx]struct{})
 	}
-	e.open[t] = struct{}{}
+	e.openTxs[t] = struct{}{}
 	e.mu.Unlock()
 	if e.pool.ending.Err() != nil {
 		t.Rollback() // Close may have looked already
@@ -95,7 +95,7 @@ func (e *Engine) Begin(ctx context.Context) (engine.Tx, error) {
 	}
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	if needsPulse && t.c != nil {
+	if needsHeartbeat && t.c != nil {
 		t.beatLater()
 	}
 	return t, nil
@@ -108,14 +108,14 @@ func (t *tx) Exec(ctx context.Context, stmts []engine.Statement) ([]engine.Resul
 	t.lock(ctx)
 	defer t.mu.Unlock()
 	if t.c == nil {
-		return nil, t.over().toError("exec")
+		return nil, t.endedFailure().toError("exec")
 	}
 	if len(stmts) == 0 {
 		return nil, nil
 	}
-	f := t.e.forbid(stmts)
-	if isApplications := !enginectx.ByIndex.In(ctx); isApplications && t.e.opts.model.preparesEachUse() {
-		f = unfit(0, errHookSkipped)
+	f := t.e.rejectForbidden(stmts)
+	if isApplications := !enginectx.ByIndex.In(ctx); isApplications && t.e.opts.appPool.preparesEachUse() {
+		f = invalidStatement(0, errHookSkipped)
 	}
 	if f != nil {
 		t.rollback()
@@ -123,7 +123,7 @@ func (t *tx) Exec(ctx context.Context, stmts []engine.Statement) ([]engine.Resul
 	}
 	var results []engine.Result
 	f = t.with(ctx, func(c *conn) *failure {
-		stmts, f := t.settleNow(c, stmts)
+		stmts, f := t.resolveNow(c, stmts)
 		if f != nil {
 			return f
 		}
@@ -146,7 +146,7 @@ func (t *tx) Exec(ctx context.Context, stmts []engine.Statement) ([]engine.Resul
 	if f != nil && isFirstTry && errors.Is(f.reason, engine.ErrLocked) {
 		t.e.quotas.lastHeldUp.Store(new(time.Now()))
 	}
-	t.opened()
+	t.endOpening()
 	if f != nil {
 		t.rollback()
 		return nil, f.toError("exec")
@@ -167,7 +167,7 @@ func (e *Engine) frameOpening(stmts []engine.Statement, a allowance) (f framed) 
 }
 
 // opened ends what only holds for the first statements.
-func (t *tx) opened() {
+func (t *tx) endOpening() {
 	if t.quota != nil {
 		t.quota.leave()
 	}
@@ -177,14 +177,14 @@ func (t *tx) opened() {
 var askNow = engine.Statement{SQL: "SELECT (extract(epoch from clock_timestamp())*1000000)::bigint AS now"}
 
 // settleNow asks for the present, if it is wanted, and puts it where it belongs.
-func (t *tx) settleNow(c *conn, stmts []engine.Statement) ([]engine.Statement, *failure) {
-	wanted := false
+func (t *tx) resolveNow(c *conn, stmts []engine.Statement) ([]engine.Statement, *failure) {
+	usesNow := false
 	for i := range stmts {
 		for _, v := range stmts[i].Args {
-			wanted = wanted || v.Kind() == engine.KindNow
+			usesNow = usesNow || v.Kind() == engine.KindNow
 		}
 	}
-	if !wanted {
+	if !usesNow {
 		return stmts, nil
 	}
 	j, f := t.e.newJob([]engine.Statement{askNow}, engine.NotApplied)
@@ -218,14 +218,14 @@ func (t *tx) Commit(ctx context.Context) error {
 	t.lock(ctx)
 	defer t.mu.Unlock()
 	if t.c == nil {
-		return t.over().toError("commit")
+		return t.endedFailure().toError("commit")
 	}
 	if ctx.Err() != nil {
 		t.rollback()
-		return ended(ctx).toError("commit")
+		return contextFailure(ctx).toError("commit")
 	}
 	f := t.e.interruptibly(ctx, t.c, func(c *conn) *failure {
-		_, f := t.e.commitAndThen(c, []engine.Statement{end}, limitWakeUps(t.wakeUps))
+		_, f := t.e.commitAndThen(c, []engine.Statement{commitTx}, limitWakeUps(t.wakeUps))
 		return f
 	})
 	t.release()
@@ -239,7 +239,7 @@ func (t *tx) Commit(ctx context.Context) error {
 // seconds at most: a connection whose server does not answer is given up, and
 // with it all that the transaction holds.
 func (t *tx) Rollback() {
-	t.abandon()
+	t.cancelHeartbeats()
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	if t.c != nil {
@@ -248,21 +248,21 @@ func (t *tx) Rollback() {
 }
 
 func (t *tx) rollback() {
-	t.c.leave()
+	t.c.rollbackIfOpen()
 	t.release()
 }
 
 func (t *tx) release() {
 	c := t.c
 	t.c = nil
-	if t.pulse != nil {
-		t.pulse.Stop()
+	if t.heartbeatTimer != nil {
+		t.heartbeatTimer.Stop()
 	}
 	t.e.mu.Lock()
-	delete(t.e.open, t)
+	delete(t.e.openTxs, t)
 	t.e.mu.Unlock()
 	t.e.pool.put(c)
-	t.opened()
+	t.endOpening()
 	t.e.quotas.txs.leave()
 	t.e.pool.users.Done()
 }
@@ -271,21 +271,21 @@ func (t *tx) release() {
 // ends the transaction, even where it came too late for body.
 func (t *tx) with(ctx context.Context, body func(*conn) *failure) *failure {
 	if ctx.Err() != nil {
-		return ended(ctx)
+		return contextFailure(ctx)
 	}
 	f := t.e.interruptibly(ctx, t.c, body)
 	if f == nil && t.c.wasInterrupted() {
-		f = t.e.explain(ctx, t.c, &failure{outcome: engine.NotApplied})
+		f = t.e.handleFailure(ctx, t.c, &failure{outcome: engine.NotApplied})
 	}
 	return f
 }
 
-func (t *tx) over() *failure {
+func (t *tx) endedFailure() *failure {
 	if t.e.pool.ending.Err() != nil {
 		return closedFailure()
 	}
-	if t.broken != nil {
-		return t.broken
+	if t.heartbeatFailure != nil {
+		return t.heartbeatFailure
 	}
 	return &failure{outcome: engine.NotApplied, err: errors.New("the transaction is over")}
 }

@@ -39,14 +39,14 @@ func watchWindow(nc net.Conn) *windowWatch {
 }
 
 // lookSoon comes before each write, which may block, and after it, since the kernel may not have sent its bytes yet.
-func (w *windowWatch) lookSoon() {
+func (w *windowWatch) checkSoon() {
 	if w != nil && w.isPlanned.CompareAndSwap(false, true) {
-		time.AfterFunc(time.Duration(w.timeout)*time.Millisecond/4, w.look)
+		time.AfterFunc(time.Duration(w.timeout)*time.Millisecond/4, w.check)
 	}
 }
 
 // look repeats itself until all is sent, or the connection is closed.
-func (w *windowWatch) look() {
+func (w *windowWatch) check() {
 	w.isPlanned.Store(false)
 	_ = w.socket.Control(func(fd uintptr) {
 		info, err := unix.GetsockoptTCPInfo(int(fd), unix.IPPROTO_TCP, unix.TCP_INFO)
@@ -61,7 +61,7 @@ func (w *windowWatch) look() {
 		}
 		_ = unix.SetsockoptInt(int(fd), unix.IPPROTO_TCP, unix.TCP_USER_TIMEOUT, timeout)
 		if hasUnsent {
-			w.lookSoon()
+			w.checkSoon()
 		}
 	})
 }

@@ -9,4 +9,4 @@ type windowWatch struct{}
 
 func watchWindow(net.Conn) *windowWatch { return nil }
 
-func (*windowWatch) lookSoon() {}
+func (*windowWatch) checkSoon() {}

@@ -14,8 +14,8 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// Most arguments of the application are texts that the server converts. Bytes, JSON, times, durations and slices have
-// no text that suits all types, so they adapt to the type of their parameter, as they do in pgx.
+// Most of the application's arguments are sent as text, which the server converts. Bytes, JSON, times, durations and
+// slices have no text that suits all types. Their encoding therefore adapts to the type of their parameter, as in pgx.
 
 const (
 	oidDate        = 1082
@@ -24,9 +24,10 @@ const (
 	oidTimestampTZ = 1184
 	oidInterval    = 1186
 	oidUUID        = 2950
-	oidFirstOwn    = 16384 // of the types that a database has added
+	oidFirstOwn    = 16384 // the lowest OID of a user-defined type
 )
 
+// adapts reports whether the encoding of st's argument i depends on the type of its parameter.
 func adapts(st *engine.Statement, i int) bool {
 	return st.Name == appsql.Name && !st.Args[i].IsNull() && !st.Args[i].IsUntyped()
 }
@@ -40,8 +41,8 @@ func hasAdapting(st *engine.Statement) bool {
 	return false
 }
 
-// takesColumnTypes reports whether the server chooses the type of a parameter in a statement of the
-// application. Prepared, it would keep that type when the column gets another, and convert values twice.
+// takesColumnTypes reports whether st is a statement of the application in which the server chooses a parameter's type.
+// If it were prepared, it would keep that type after the column's type changes, and convert values twice.
 func takesColumnTypes(st *engine.Statement) bool {
 	for i := 0; isApplication(*st) && i < paramCount(st); i++ {
 		if oid, _ := paramType(st, i); oid == 0 {
@@ -54,11 +55,12 @@ func takesColumnTypes(st *engine.Statement) bool {
 // parameter is the type that the server has chosen for a parameter.
 type parameter struct {
 	oid  uint32
-	base uint32 // the type that a domain comes down to; otherwise oid
+	base uint32 // the base type if oid is a domain; otherwise oid
 }
 
-// appendAdapted appends v for a parameter. The column's type may have changed since it was described.
-// So a value that another type would misread is declared with the described type, and the others as 0.
+// appendAdapted appends the encoding of v for parameter p, and returns its format and the type to declare. The column's
+// type may have changed since p was described. So a value that another type would misread is declared with the
+// described type. Other values are declared as 0, which lets the server choose.
 func appendAdapted(b []byte, v engine.Value, p parameter) (_ []byte, format int16, declared uint32) {
 	oid := p.oid
 	if nanos, ok := v.Int(); ok && p.base == oidInterval {
@@ -92,8 +94,8 @@ func appendAdapted(b []byte, v engine.Value, p parameter) (_ []byte, format int1
 	return append(b, bytes...), formatText, oid
 }
 
-// describe returns the types of the parameters of those statements whose arguments adapt, by their
-// text. That takes a round trip.
+// describe returns the parameter types of the job's statements that have adapting arguments, keyed by their SQL. If
+// there are such statements, that takes at least one round trip.
 func (c *conn) describe(j *job) (map[string][]parameter, *failure) {
 	oids, f := c.askTypes(j)
 	if f != nil {
@@ -116,7 +118,8 @@ func (c *conn) describe(j *job) (map[string][]parameter, *failure) {
 	return types, c.checkSlices(j, types)
 }
 
-// checkSlices refuses a slice for a parameter that is no array. Its text could pass for another value, as {} does for JSON.
+// checkSlices refuses a slice for a parameter that is not an array. The slice's text could be misread as another value,
+// as {} would be for JSON.
 func (c *conn) checkSlices(j *job, types map[string][]parameter) *failure {
 	for i := range j.stmts {
 		st := &j.stmts[i]
@@ -139,7 +142,7 @@ func (c *conn) checkSlices(j *job, types map[string][]parameter) *failure {
 
 const sqlIsArray = `SELECT 1 FROM pg_catalog.pg_type WHERE oid=?::oid AND typcategory='A'`
 
-// isArray reports whether a type is an array. A connection asks once for each that is.
+// isArray reports whether oid is an array type. The connection caches only positive answers.
 func (c *conn) isArray(oid uint32) (bool, *failure) {
 	if slices.Contains(c.arrayTypes, oid) {
 		return true, nil
@@ -163,8 +166,8 @@ func (c *conn) askAboutType(sql string, oid uint32) ([]engine.Value, *failure) {
 const sqlBaseType = `WITH RECURSIVE t(id,base) AS (SELECT 0::oid,?::oid UNION ALL SELECT p.oid,p.typbasetype FROM pg_catalog.pg_type p,t WHERE p.oid=t.base)` +
 	` SELECT id::bigint FROM t WHERE base=0`
 
-// baseType returns the type that a domain comes down to, and any other type as it is. That never changes,
-// so a connection asks once.
+// baseType returns the base type of a domain, and any other type unchanged. A base type never changes, so the
+// connection caches it.
 func (c *conn) baseType(oid uint32) (uint32, *failure) {
 	if oid < oidFirstOwn {
 		return oid, nil
@@ -177,7 +180,7 @@ func (c *conn) baseType(oid uint32) (uint32, *failure) {
 		return 0, f
 	}
 	if len(found) != 1 {
-		return oid, nil // it was dropped just now, for which the server will refuse the statement
+		return oid, nil // the type has just been dropped, so the server will refuse the statement
 	}
 	base, _ := found[0].Int()
 	if c.baseTypes == nil {
@@ -187,6 +190,8 @@ func (c *conn) baseType(oid uint32) (uint32, *failure) {
 	return uint32(base), nil
 }
 
+// askTypes asks the server for the parameter types of each distinct statement that has adapting arguments. It returns
+// their OIDs, keyed by the statement's SQL.
 func (c *conn) askTypes(j *job) (types map[string][]uint32, f *failure) {
 	var unknown []int
 	for i := range j.stmts {

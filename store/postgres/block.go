@@ -7,12 +7,12 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// The server takes the statements of one message for a transaction even without BEGIN. Extensions need
-// not: Citus then commits a statement for one shard at once.
+// beginBlock opens an explicit transaction. The server treats all statements before a Sync as one transaction even
+// without BEGIN, but extensions may not. Citus would commit a statement for a single shard at once.
 var beginBlock = engine.Statement{SQL: "BEGIN"}
 
-// runBlock is runAfter for a write, which it puts between BEGIN and COMMIT. A lone statement needs
-// neither, and may be one that allows none, such as VACUUM.
+// runBlock is runAfter for a write, which it puts between BEGIN and COMMIT. A single statement is sent without them,
+// because it needs neither and may not allow them, like VACUUM.
 func (e *Engine) runBlock(c *conn, setup, stmts []engine.Statement) ([]engine.Result, *failure) {
 	if len(setup)+len(stmts) == 1 {
 		return e.runAfter(c, setup, stmts, engine.Unknown)
@@ -24,7 +24,8 @@ func (e *Engine) runBlock(c *conn, setup, stmts []engine.Statement) ([]engine.Re
 	return split.rejoin(e.runBlockUpTo(c, setup, split.rest, commitTx, limitWakeUps(split.wakeUps)))
 }
 
-// runBlockUpTo runs a block that ends with a form of COMMIT, and then the statements in after: see commitAndThen.
+// runBlockUpTo runs BEGIN, setup, stmts and commit, which is a form of COMMIT. The statements in after follow: see
+// commitAndThen. It returns the results of setup and stmts.
 func (e *Engine) runBlockUpTo(c *conn, setup, stmts []engine.Statement, commit engine.Statement, after []engine.Statement) ([]engine.Result, *failure) {
 	list := slices.Concat([]engine.Statement{beginBlock}, setup, stmts, []engine.Statement{commit})
 	results, f := e.commitAndThen(c, list, after)
@@ -40,8 +41,8 @@ func (e *Engine) runBlockUpTo(c *conn, setup, stmts []engine.Statement, commit e
 	return nil, adjustStatementIndex(f, 1+len(setup), len(stmts))
 }
 
-// runInPieces asks for the types of each statement's parameters only when those before it have run.
-// They may have made its table, or set the search path or role by which it is found.
+// runInPieces runs list in several round trips, so that each statement is described only after the earlier ones have
+// run. Those may create its table, or set the search path or role by which the table is found.
 func (e *Engine) runInPieces(c *conn, list, after []engine.Statement) ([]engine.Result, *failure) {
 	var results []engine.Result
 	for from := 0; from < len(list); {

@@ -8,18 +8,20 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// At a boundary, whatever a deferred trigger sets off runs at once, while COMMIT would run it behind all others. So the
-// writes that can set off a deferrable trigger or key are counted before and after. If there are more, the boundary
-// refuses the commit, which leaves it to realend.go.
+// If a deferred trigger sets off another one, a boundary runs the second at once, whereas COMMIT would run it after all
+// others. To detect that, the boundary counts the writes that can set off a deferrable trigger or key, before and after
+// it fires the triggers. If the count has grown, it refuses the commit, which is then resent: see without_boundary.go.
 //
-// The server counts by table, and does not list the tables that were written to. Nor do the locks tell, since those of a
-// write go when a trigger catches its error. So the count goes through all tables with deferrable triggers or keys. The checks
-// of keys write nothing, so it is spared unless the connection has lately written to a table with a trigger of the application.
+// The server counts writes per table, and does not list the tables that were written. The locks do not show them
+// either, because a write's locks are released when a trigger catches its error. So the count covers all tables with
+// deferrable triggers or keys. Checking a key writes nothing, so that count is skipped unless the connection has
+// recently written to a table with one of the application's deferrable triggers.
 
-// maxCountedTables is about where counting costs as much as a real end.
+// maxCountedTables is roughly the number of tables at which counting costs as much as running without a boundary.
 const maxCountedTables = 500
 
-// tableList is tables with deferrable triggers. A table's type is that of all its triggers together.
+// tableList lists tables with deferrable triggers. Each entry in types is the bitwise OR of tgtype over one table's
+// triggers.
 type tableList struct{ oids, types []string }
 
 func (l *tableList) add(oid, triggerType int64) {
@@ -34,7 +36,8 @@ func (l *tableList) args() []engine.Value {
 	return []engine.Value{array(l.oids), array(l.types)}
 }
 
-// sqlWrites takes the arguments of a tableList. The bits of a trigger's type stand for INSERT, DELETE and UPDATE.
+// sqlWrites counts the writes that can set off the triggers of a tableList, whose args are its parameters. The bits 4,
+// 8 and 16 of tgtype represent INSERT, DELETE and UPDATE.
 const sqlWrites = `(SELECT pg_catalog.sum(` +
 	`CASE WHEN tgtype&4>0 THEN pg_catalog.pg_stat_get_xact_tuples_inserted(tgrelid) ELSE 0 END+` +
 	`CASE WHEN tgtype&8>0 THEN pg_catalog.pg_stat_get_xact_tuples_deleted(tgrelid) ELSE 0 END+` +
@@ -47,14 +50,14 @@ const (
 	sqlHasMore    = "CASE WHEN " + sqlNoted + "<>'none' THEN " + sqlNoted + "<>" + sqlWrites + "::text END"
 )
 
-// refuseIf returns a statement that fails under a condition, and on a server that does not count writes.
+// refuseIf returns a statement that fails if condition is true, or if the server does not count writes.
 func refuseIf(condition string, args ...engine.Value) engine.Statement {
 	return boundary("SELECT CASE WHEN "+condition+" OR NOT pg_catalog.current_setting('track_counts')::bool"+
 		" THEN ('quorate repeats this commit alone, since a deferred trigger may set off another: '||pg_catalog.clock_timestamp()::text)::int END", args...)
 }
 
-// firing returns the statements that fire a commit's deferred triggers, and fail if one of them may set off another.
-// withTriggers have deferrable triggers of the application. withAny are those, and the tables of deferrable keys.
+// firing returns the statements that fire a commit's deferred triggers, and fail if one trigger may set off another.
+// withTriggers lists the tables with deferrable triggers of the application. withAny adds those with deferrable keys.
 func firing(withTriggers, withAny tableList) []engine.Statement {
 	switch {
 	case len(withTriggers.oids) == 0:

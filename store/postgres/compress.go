@@ -6,9 +6,8 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// The server compresses rows of about 2 KB and more. Its default method, pglz, then takes more time than
-// all the rest of a commit. So writes with large values ask for lz4, unless the server lacks it or
-// somebody has chosen a method.
+// The server compresses rows of about 2 KB and more. Its default method, pglz, then takes longer than the whole rest of
+// a commit. Writes with large values therefore ask for lz4, unless the server lacks it or a method has been configured.
 
 // largeValue is the size from which a value's row may be compressed.
 const largeValue = 1500
@@ -31,7 +30,8 @@ func hasLargeValue(st engine.Statement) bool {
 	return slices.ContainsFunc(st.Args, func(v engine.Value) bool { return v.Size() >= largeValue })
 }
 
-// compressionSettings returns what a transaction with stmts has to begin with.
+// compressionSettings returns the statement that selects lz4 for a transaction with stmts, or none. The first large
+// value on a connection costs a round trip, to ask whether lz4 may be used.
 func (e *Engine) compressionSettings(c *conn, stmts []engine.Statement) ([]engine.Statement, *failure) {
 	if c.compression == compressionAsConfigured || !slices.ContainsFunc(stmts, hasLargeValue) {
 		return nil, nil

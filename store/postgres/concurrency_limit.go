@@ -11,32 +11,35 @@ import (
 )
 
 const (
-	// baseShare is how many calls run at once on a crowded server: enough to read, write and renew leases.
+	// baseConcurrency is how many calls run at once on a server with many sessions: enough to read, write and renew
+	// leases.
 	baseConcurrency = 3
-	// Shares grow while the application has fewer than fewSessions, and shrink above manySessions.
-	// A server allows 100 by default, and more busy sessions rarely make it faster.
+	// The limit grows while the application has fewer than fewSessions on the server, and shrinks above manySessions. A
+	// server allows 100 by default, and more busy sessions rarely make it faster.
 	fewSessions, manySessions = 48, 64
-	// maxTurn bounds both a turn and the wait for one, so slow calls cannot starve a lease.
+	// permitTimeout limits both how long a call holds a permit and how long it waits for one, so slow calls cannot
+	// starve a lease renewal.
 	permitTimeout = 500 * time.Millisecond
-	// censusInterval is how often an engine that could give up a connection counts the sessions.
+	// sessionCountInterval is how often an engine counts the server's sessions if it could give up a connection, or has
+	// shrunk below baseConcurrency.
 	sessionCountInterval = time.Second
 )
 
 var errNoRoomToListen = errors.New("the server has no connection to spare for listening")
 
-// share limits how many short calls run at once, so that many processes fit on one server. Calls take
-// turns in order. It is a soft limit below the pool's.
+// concurrencyLimit limits how many short calls run at once, so that many processes fit on one server. Calls get their
+// permits in order of arrival. It is a soft limit, below the pool's hard limit.
 type concurrencyLimit struct {
-	max int
+	max int // the pool's hard limit
 
 	mu      sync.Mutex
-	size    int
-	permits int       // that calls hold
-	queue   list.List // of chan struct{}, closed to give a turn
-	counted time.Time // when the last census began
-	mayGrow bool      // by the last census; false while one is under way
+	size    int       // the current limit
+	permits int       // the number of permits that calls hold
+	queue   list.List // a chan struct{} for each waiting call, which is closed to grant a permit
+	counted time.Time // when the last session count began
+	mayGrow bool      // true if the last count found room; false while a count is running
 
-	listening     context.Context // ends when listeners have to give up their connections
+	listening     context.Context // ends when listeners must close their connections
 	stopListening context.CancelFunc
 	listeners     int
 }
@@ -47,8 +50,8 @@ func newConcurrencyLimit(maxConns int) *concurrencyLimit {
 	return l
 }
 
-// enter waits for a turn, and returns the function that ends it. After maxTurn, or when ctx ends, it
-// returns without one.
+// enter waits for a permit, and returns the function that releases it. After permitTimeout, or when ctx ends, it
+// returns without a permit, and the function does nothing.
 func (l *concurrencyLimit) enter(ctx context.Context) (leave func()) {
 	if !l.acquire(ctx) {
 		return func() {}
@@ -95,14 +98,15 @@ func (l *concurrencyLimit) release() {
 	l.admit()
 }
 
+// admit grants the free permits to the waiting calls. The caller holds mu.
 func (l *concurrencyLimit) admit() {
 	for ; l.permits < l.size && l.queue.Len() > 0; l.permits++ {
 		close(l.queue.Remove(l.queue.Front()).(chan struct{}))
 	}
 }
 
-// addListener returns a context that ends when the listener has to go, and the function to call once
-// it has.
+// addListener registers a listener. The listener must close its connection when allowed ends, and call remove once it
+// has stopped.
 func (l *concurrencyLimit) addListener() (allowed context.Context, remove func()) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -114,12 +118,13 @@ func (l *concurrencyLimit) addListener() (allowed context.Context, remove func()
 	}
 }
 
-// census is how crowded the server is.
+// sessionCount describes how many of the server's connections are in use.
 type sessionCount struct {
-	sessions int64 // with this application's name
-	free     int64 // connections that this role could still open to this database
+	sessions int64 // the sessions with this engine's application_name
+	free     int64 // how many more connections this role could open to this database
 }
 
+// countSessions returns the two fields of a sessionCount.
 var countSessions = engine.Statement{SQL: `SELECT count(*) FILTER (WHERE a.application_name=current_setting('application_name')),` +
 	`least(current_setting('max_connections')::int-current_setting('superuser_reserved_connections')::int-coalesce(current_setting('reserved_connections',true)::int,0)-count(*),` +
 	`min(r.rolconnlimit) FILTER (WHERE r.rolconnlimit>=0 AND NOT r.rolsuper)-count(*) FILTER (WHERE a.usesysid=r.oid),` +
@@ -127,7 +132,8 @@ var countSessions = engine.Statement{SQL: `SELECT count(*) FILTER (WHERE a.appli
 	` FROM pg_stat_get_activity(NULL) a,pg_roles r,pg_database d` +
 	` WHERE r.rolname=session_user AND d.datname=current_database() AND a.datid IS NOT NULL AND a.usesysid IS NOT NULL`}
 
-// beginCensus reports whether the caller has to take one now. open counts the pool's connections.
+// beginCount reports whether the caller must count the server's sessions now. If so, it records that a count has begun.
+// open is the number of the pool's connections.
 func (l *concurrencyLimit) beginCount(open int) bool {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -142,8 +148,8 @@ func (l *concurrencyLimit) beginCount(open int) bool {
 	return due
 }
 
-// resize applies a census, and returns the new size. A share grows by a small part of the room, since
-// other processes see the same room, and leaves one free for a process that has none.
+// resize adapts the limit to a session count, and returns the new limit. The limit grows by only a small part of the
+// free connections, because other processes see the same ones. It leaves one free for a process that has none.
 func (l *concurrencyLimit) resize(c sessionCount, open int) int {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -169,16 +175,17 @@ func (l *concurrencyLimit) resize(c sessionCount, open int) int {
 	return l.size
 }
 
-// sharing reports whether the engine sizes its pool itself. Behind a pooler that is the pooler's job.
+// sizesOwnPool reports whether the engine adapts its pool to the server. Behind a pooler, that is the pooler's job.
 func (e *Engine) sizesOwnPool() bool { return !e.opts.fixedPool && !e.unprepared.Load() }
 
-// takeCensus resizes the share, and closes the connections that others need more.
+// adaptPoolSize counts the server's sessions, and resizes the concurrency limit. If the server is full or has many
+// sessions, it also closes surplus idle connections.
 func (e *Engine) adaptPoolSize(c *conn) *failure {
 	answer, f := e.queryOptional(c, countSessions)
 	if f != nil {
 		return f
 	}
-	found := sessionCount{free: int64(e.opts.maxConns)} // a role that may not count finds the limit by being refused
+	found := sessionCount{free: int64(e.opts.maxConns)} // if the role may not count, only a refused login shows the limit
 	if len(answer) == 2 {
 		found.sessions, _ = answer[0].Int()
 		found.free, _ = answer[1].Int()

@@ -22,33 +22,34 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// maxHandshake bounds what a server may say before it has let us in.
+// maxHandshake limits the bytes that a server may send during a login.
 const maxHandshake = 1 << 20
 
 // connectTimeout bounds a login, unless connect_timeout says otherwise.
 const connectTimeout = 10 * time.Second
 
-// exactValues are settings under which the text of a value says all of it, in the form that decode
-// reads. The results of unprepared statements are texts.
+// exactValues are the settings under which a value's text loses nothing, and has the form that decode reads. They are
+// needed because unprepared statements return their results as text.
 var exactValues = map[string]string{"client_encoding": "UTF8", "extra_float_digits": "3", "bytea_output": "hex"}
 
 // server is how to connect to one host.
 type server struct {
-	place int // in the pool's list
+	place int // the index in pool.servers
 	cfg   *pgconn.Config
 	scrub *scrub.Scrubber
-	// Behind a pooler, the parameters of cfg are divided between the login and each transaction.
+	// Behind a pooler, cfg's run-time parameters are divided: login is sent at login, and local is set in each
+	// transaction.
 	login, local map[string]string
 
-	probing       probing           // of this end
-	serverProbing map[string]string // the settings for that of the other end
+	probing       probing           // how this process detects a dead connection
+	serverProbing map[string]string // the settings that make the server detect one
 
-	sources       []string // connection strings that lead to its credentials, the best first
+	sources       []string // connection strings from which to reread the credentials, best first
 	givenPassword bool     // the password is not from the password file
 
 	// These are only set with [Like].
-	pgx           *pgx.ConnConfig // as BeforeConnect has left it
-	isTLSOptional bool            // the application would also connect without
+	pgx           *pgx.ConnConfig // the configuration after BeforeConnect has run
+	isTLSOptional bool            // the application's pool would also connect without TLS
 }
 
 // address returns host:port, or the path of a socket.
@@ -57,8 +58,8 @@ func (s *server) address() string {
 	return address
 }
 
-// configure turns a connection string into its hosts, in order, and adds its trusted owners
-// to o. No error contains the string, since it may hold a password.
+// configure parses a connection string, and returns its hosts in the order in which to try them. It adds the string's
+// trusted owners to o. No error contains the string, because it may hold a password.
 func configure(target string, o *options) ([]*server, error) {
 	target, addrs, err := hostAddresses(target)
 	if err != nil {
@@ -88,7 +89,7 @@ func configure(target string, o *options) ([]*server, error) {
 	} else {
 		cfg.DialFunc = keys.dialer().DialContext
 	}
-	cfg.ValidateConnect = nil // see session.go
+	cfg.ValidateConnect = nil // server.check validates the connection instead
 	adjust(cfg, keys)
 	for role := range strings.SplitSeq(keys["trusted_owners"], ",") {
 		if role = strings.TrimSpace(role); role != "" {
@@ -113,7 +114,7 @@ func configure(target string, o *options) ([]*server, error) {
 		if i < len(addrs) && addrs[i] != "" {
 			one.LookupFunc = func(ctx context.Context, _ string) ([]string, error) { return unresolved(ctx, addrs[i]) }
 		}
-		// libpq takes each host's own line of the password file, and pgx that of the first.
+		// libpq looks up each host in the password file, whereas pgx looks up only the first. Both lookups are tried.
 		sources := slices.Compact([]string{forFiles(target, cfg, h), forFiles(target, cfg, hosts[0])})
 		servers[i] = &server{cfg: &one, scrub: secretsOf(cfg), login: login, local: local, sources: sources, givenPassword: givenPassword,
 			probing: probing, serverProbing: probing.onServer(cfg.RuntimeParams)}
@@ -127,7 +128,8 @@ func configure(target string, o *options) ([]*server, error) {
 	return servers, nil
 }
 
-// adjust gives cfg the limits and settings that each of the engine's connections has.
+// adjust applies the limits and settings that all of the engine's connections have, and removes the client's keys from
+// the run-time parameters.
 func adjust(cfg *pgconn.Config, keys clientKeys) {
 	cfg.ConnectTimeout = cmp.Or(cfg.ConnectTimeout, connectTimeout)
 	cfg.MaxProtocolMessageBodyLen = maxHandshake
@@ -136,8 +138,8 @@ func adjust(cfg *pgconn.Config, keys clientKeys) {
 	cfg.RuntimeParams["application_name"] = cmp.Or(cfg.RuntimeParams["application_name"], keys["fallback_application_name"], "quorate")
 }
 
-// defaultMode is the sslmode where none is given: TLS with a verified certificate to other machines.
-// Within this one there is none, unless a key needs it.
+// defaultMode returns the sslmode to use if none is given. Remote hosts need TLS with a verified certificate. Local
+// hosts use plain text, unless another key requires TLS.
 func defaultMode(cfg *pgconn.Config, keys clientKeys, addrs []string) string {
 	switch {
 	case !areHostsLocal(cfg) || slices.ContainsFunc(addrs, func(addr string) bool { return addr != "" && !isLocal(addr) }):
@@ -148,15 +150,15 @@ func defaultMode(cfg *pgconn.Config, keys clientKeys, addrs []string) string {
 	return "disable"
 }
 
-// forSession returns the configuration of one new connection. A pooler takes no
-// settings.
+// forSession returns the configuration for one new connection. If pooled is true, it omits the session settings, which
+// a pooler does not accept.
 func (s *server) forSession(pooled bool) *pgconn.Config {
 	cfg := s.cfg.Copy()
 	if pooled {
 		cfg.RuntimeParams = s.login
 		return cfg
 	}
-	// What the login sets outlasts RESET ALL. A proxy that takes options at all passes these on with the others.
+	// Settings from the login survive RESET ALL. A proxy that accepts "options" at all passes these on with the others.
 	options := "-c quorate.session=on "
 	for _, name := range slices.Sorted(maps.Keys(s.serverProbing)) {
 		options += "-c " + name + "=" + s.serverProbing[name] + " "
@@ -169,15 +171,14 @@ func (s *server) forSession(pooled bool) *pgconn.Config {
 	return cfg
 }
 
-// lockLimit is how long Exec waits for a lock: about 200 ms. It
-// varies, so that one of two transactions in a deadlock gives up first.
+// lockLimit returns how long Exec waits for a lock: about 200 ms. It varies at random, so that one of two deadlocked
+// transactions gives up first.
 func lockLimit() time.Duration { return time.Duration(150+rand.IntN(100)) * time.Millisecond }
 
 // lockTimeout is lockLimit as the value of a setting.
 func lockTimeout() string { return millis(lockLimit()) }
 
-// tlsFor returns the configuration for one host; a socket of this machine has
-// none.
+// tlsFor returns a copy of cfg for one host, or nil for a Unix socket.
 func tlsFor(host string, cfg *tls.Config) *tls.Config {
 	if isSocket(host) {
 		return nil
@@ -205,8 +206,8 @@ func parseConfig(target string) (*pgconn.Config, error) {
 	return cfg, nil
 }
 
-// strayPassword matches a value that has swallowed the password, as the user does in "user= password=x"
-// and the database in "/db&password=x". Errors quote such values, and a host's name is looked up.
+// strayPassword matches a value that contains the password by mistake, like the user in "user= password=x" and the
+// database in "/db&password=x". That would leak it, because errors quote such values, and host names are sent to DNS.
 var strayPassword = regexp.MustCompile(`(?i)(^|[&;?])(ssl)?password=|^postgres(ql)?://`)
 
 func hasStrayPassword(cfg *pgconn.Config) bool {
@@ -222,8 +223,8 @@ func hasStrayPassword(cfg *pgconn.Config) bool {
 	return slices.ContainsFunc(values, strayPassword.MatchString)
 }
 
-// isMislaid reports whether a URL has a slash or an @ in its password that is not escaped. A
-// part of it would be taken for the host and the port, and be sent and logged as such.
+// hasUnescapedPassword reports whether a URL's password has an unescaped slash or @. Part of the password would be
+// parsed as the host and port, and would be sent and logged as such.
 func hasUnescapedPassword(target string) bool {
 	_, rest, ok := strings.Cut(target, "://")
 	at := strings.IndexAny(rest, "@/")
@@ -237,8 +238,8 @@ func hasUnescapedPassword(target string) bool {
 	return strings.Contains(path, "@")
 }
 
-// isMixed reports whether the driver would try both with and without TLS: for sslmode
-// prefer and allow, and where nothing is said.
+// triesBothTLSAndPlain reports whether the driver would try both TLS and plain text. It does so for the sslmodes prefer
+// and allow, and if no sslmode is given.
 func triesBothTLSAndPlain(cfg *pgconn.Config) bool {
 	var with, without bool
 	see := func(host string, t *tls.Config) {
@@ -252,7 +253,6 @@ func triesBothTLSAndPlain(cfg *pgconn.Config) bool {
 	return with && without
 }
 
-// isWithin reports whether all hosts are this machine.
 func areHostsLocal(cfg *pgconn.Config) bool {
 	local := isLocal(cfg.Host)
 	for _, f := range cfg.Fallbacks {
@@ -261,8 +261,8 @@ func areHostsLocal(cfg *pgconn.Config) bool {
 	return local
 }
 
-// withDefaultMode adds an sslmode in front of all other settings, the last of which
-// counts.
+// withDefaultMode inserts an sslmode before all other keys. The last value of a key wins, so an explicit sslmode still
+// applies.
 func withDefaultMode(target, mode string) string {
 	if !isURL(target) {
 		return "sslmode=" + mode + " " + target
@@ -271,7 +271,7 @@ func withDefaultMode(target, mode string) string {
 	return strings.TrimSuffix(address+"?sslmode="+mode+"&"+query, "&")
 }
 
-// cutQuery returns what stands before and after the question mark of a URL.
+// cutQuery returns the parts of a URL before and after the question mark that begins its query.
 func cutQuery(target string) (address, query string) {
 	from := strings.Index(target, "://") + 3
 	if at := strings.IndexAny(target[from:], "@/"); at >= 0 && target[from+at] == '@' {

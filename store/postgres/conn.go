@@ -18,26 +18,26 @@ import (
 )
 
 const (
-	// grace is how long the server has to say what became of a call whose context
-	// has ended, or whose engine closes. After that the call ends without knowing.
+	// interruptGrace is how long the server has to report the outcome of a call whose context has ended, or whose
+	// engine is closing. After that, the call ends without the server's answer.
 	interruptGrace = 200 * time.Millisecond
-	// shortCall is the age up to which a call is left to finish when its context ends, because an interruption
-	// costs the connection. That wait is part of grace. An older call is interrupted at once.
+	// shortCall is the age up to which a call is left to finish when its context ends, because an interruption costs
+	// the connection. That wait is part of interruptGrace. An older call is interrupted at once.
 	shortCall = interruptGrace / 2
-	// patience is how long a connection may take to close.
+	// cleanupTimeout limits a rollback, a cancel request, and the closing of a connection.
 	cleanupTimeout = 2 * time.Second
 )
 
-// conn is a connection with the statements that are prepared on it. It belongs to one
-// call at a time; only interrupt may be called from elsewhere.
+// conn is a connection with its prepared statements. It belongs to one call at a time. Other goroutines may only
+// interrupt it, sever it, or read the state under mu.
 type conn struct {
 	pg            *pgconn.PgConn
 	server        *server
 	givenUp       context.Context // see [pool.givenUp]
-	serverID      string          // which database of which running server it was found to reach
-	lineage       lineage         // of that server
-	primary       *primary        // that server as the pool knows it; nil until the connection is admitted
-	commitsAsync  bool            // its commits do not wait for the disk
+	serverID      string          // identifies the running server and the database: see sqlDatabaseID
+	lineage       lineage         // the server's cluster and timeline
+	primary       *primary        // the pool's record of the server; nil until the connection is admitted
+	commitsAsync  bool            // synchronous_commit is off
 	in            *meter
 	maxResponse   int64
 	scrub         *scrub.Scrubber
@@ -48,39 +48,39 @@ type conn struct {
 	rows          rowbuffer.Buffer
 	compression   compression
 	session       sessionState
-	baseTypes     map[uint32]uint32 // of the types that parameters have had: see baseType
-	arrayTypes    []uint32          // see isArray
-	outcomeIfLost engine.Outcome    // what has become of the statements if the call ends now
-	retired       bool              // not to be used again
-	panicked      bool              // the driver's state is not to be trusted
+	baseTypes     map[uint32]uint32 // the cache of baseType
+	arrayTypes    []uint32          // the cache of isArray
+	outcomeIfLost engine.Outcome    // the outcome to report if the driver panics now
+	retired       bool              // the connection must not be used again
+	panicked      bool              // the driver has panicked, so its state is unreliable
 	unconfirmed   bool              // the last commit did not wait for the synchronous standby
 
 	// These serve the hooks and the tracer of [Like].
-	pgx         *pgx.Conn       // around pg; nil without Like
+	pgx         *pgx.Conn       // wraps pg; nil without Like
 	beforeClose func(*pgx.Conn) // may be nil
-	caller      context.Context // of the call under way; nil between calls
+	caller      context.Context // the context of the current call; nil between calls
 
 	mu          sync.Mutex
 	inUse       bool
 	interrupted bool
-	since, last time.Time      // when the use began, and ended
-	cancels     sync.WaitGroup // requests to cancel, under way
+	since, last time.Time      // when the latest use began, and when the latest use ended
+	cancels     sync.WaitGroup // the cancel requests in flight
 
-	lastNotification pgconn.Notification // the last one
+	lastNotification pgconn.Notification
 }
 
-// meter counts what the server says, against a limit for each call. It lies below TLS, since the
-// driver binds a login to the channel only if it has the *tls.Conn itself.
+// meter counts the bytes that the server sends, and enforces a limit for each call. It lies below TLS, because the
+// driver uses channel binding only if it has the *tls.Conn itself.
 type meter struct {
 	net.Conn
-	remaining atomic.Int64
-	total     atomic.Int64
+	remaining atomic.Int64 // the bytes that the current call may still receive
+	total     atomic.Int64 // the bytes received since the connection was opened
 
-	lastRead atomic.Int64 // when the server last said something, in nanoseconds after born
+	lastRead atomic.Int64 // when data last arrived, in nanoseconds after born
 	born     time.Time
 	window   *windowWatch
-	onDead   func()                // called when the kernel has given the connection up
-	severed  atomic.Pointer[error] // why the engine has
+	onDead   func()                // called when the kernel has declared the connection dead
+	severed  atomic.Pointer[error] // why the engine has severed the connection, or nil
 }
 
 var errResponseTooLarge = fmt.Errorf("the answer is %w", engine.ErrTooLarge)
@@ -107,7 +107,8 @@ func (m *meter) Write(b []byte) (int, error) {
 	return n, m.translateError(err)
 }
 
-// explain returns the error of a read or write, or why the connection was severed.
+// translateError returns the error to report for a read or write. If the connection was severed, that is the reason for
+// severing it. Otherwise it is err, and onDead is called if err shows a dead connection.
 func (m *meter) translateError(err error) error {
 	if err == nil {
 		return nil
@@ -121,36 +122,37 @@ func (m *meter) translateError(err error) error {
 	return err
 }
 
-// quietFor returns for how long the server has said nothing.
+// quietFor returns how long ago the server last sent data.
 func (m *meter) quietFor() time.Duration {
 	return time.Since(m.born) - time.Duration(m.lastRead.Load())
 }
 
-// sever breaks the connection under whoever uses it. It does not block, as closing one of the application's dialer might.
+// sever closes the connection, even while a call uses it. It closes in the background, because Close might block on a
+// connection from the application's dialer.
 func (m *meter) sever(why error) {
 	if m.severed.CompareAndSwap(nil, &why) {
 		go m.Close()
 	}
 }
 
-// charge counts bytes, also those that an answer takes in memory only.
+// charge counts n bytes against the limit. It is also called for the memory that decoded values take.
 func (m *meter) charge(n int) {
 	m.remaining.Add(-int64(n))
 	m.total.Add(int64(n))
 }
 
-// NetConn returns the connection below.
+// NetConn returns the wrapped connection, for [innermost].
 func (m *meter) NetConn() net.Conn { return m.Conn }
 
-// isGood reports whether an idle connection may be used. The server may have
-// closed it: sent on such a connection, a write would have an unknown outcome.
+// isGood reports whether an idle connection may be used. It checks that the server has not closed it, because a write
+// on a closed connection would have an unknown outcome.
 func (c *conn) isGood(lifetime time.Duration) (good bool) {
 	defer c.recover(func(error) { good = false })
 	return time.Since(c.born) < lifetime && !c.pg.IsClosed() && !isClosedByServer(c.pg)
 }
 
-// recover turns a panic of the driver into an error, so that it costs one call and one
-// connection. It is deferred.
+// recover turns a panic of the driver into an error for report, so that the panic costs only one call and one
+// connection. It must be called with defer.
 func (c *conn) recover(report func(error)) {
 	if v := recover(); v != nil {
 		c.panicked = true
@@ -158,12 +160,13 @@ func (c *conn) recover(report func(error)) {
 	}
 }
 
-// guard runs what calls the driver, and survives a panic in it.
+// guard runs f, which calls the driver, and turns a panic into an error.
 func (c *conn) guard(f func() error) (err error) {
 	defer c.recover(func(e error) { err = e })
 	return f()
 }
 
+// begin marks the connection as in use, and renews its limit on received bytes.
 func (c *conn) begin() {
 	c.in.remaining.Store(c.maxResponse)
 	c.mu.Lock()
@@ -171,9 +174,9 @@ func (c *conn) begin() {
 	c.inUse, c.interrupted, c.since = true, false, time.Now()
 }
 
-// finish ends the use of the connection and reports whether it may be used again.
-// One that was interrupted may not: the interruption could hit the next call. Nor may
-// one that has said a lot, which the driver may have kept.
+// finish ends the use of the connection, and reports whether it may be used again. An interrupted connection may not,
+// because the cancel request could hit the next call. Nor may one that has received many bytes, because the driver may
+// have retained them.
 func (c *conn) finish() bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -185,14 +188,13 @@ func (c *conn) finish() bool {
 	return !c.pg.IsClosed() && !c.pg.IsBusy() && c.pg.TxStatus() == 'I'
 }
 
-// isInUseFor reports whether the call under way began at least that long ago.
+// isInUseFor reports whether a call has been using the connection for at least d.
 func (c *conn) isInUseFor(d time.Duration) bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	return c.inUse && time.Since(c.since) >= d
 }
 
-// wasInterrupted reports whether the call was asked to end.
 func (c *conn) wasInterrupted() bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -202,10 +204,9 @@ func (c *conn) wasInterrupted() bool {
 // isSilent reports whether the server did not answer an interrupted call in time.
 func (c *conn) isSilent() bool { return c.wasInterrupted() && (c.pg.IsClosed() || c.panicked) }
 
-// interrupt makes the call that uses the connection end soon: it asks the server to
-// cancel, in the background. So a call whose context has ended can usually say what
-// became of it, and leaves nothing running and no lock on the server. Without an answer,
-// the call ends at the deadline. It does not block.
+// interrupt makes the current call end soon, by sending a cancel request in the background. The call can then usually
+// report a definite outcome, and leaves no running statement or lock on the server. If the server does not answer, the
+// call ends at deadline. interrupt does not block.
 func (c *conn) interrupt(deadline time.Time) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -221,7 +222,7 @@ func (c *conn) interrupt(deadline time.Time) {
 	})
 }
 
-// close closes the connection and waits until all of it is gone.
+// close closes the connection, and waits for its cancel requests and for the driver's cleanup.
 func (c *conn) close() {
 	c.cancels.Wait()
 	if c.beforeClose != nil {
@@ -242,8 +243,8 @@ func (c *conn) close() {
 	}
 }
 
-// hasLeft reads what the server has said to an idle connection, and reports
-// whether that was its end. It blocks for a millisecond.
+// readsEndOfSession reads the messages that the server has sent to an idle connection, and reports whether the session
+// has ended. It blocks for a millisecond.
 func readsEndOfSession(pg *pgconn.PgConn) bool {
 	ctx, cancel := context.WithTimeout(context.Background(), time.Millisecond)
 	defer cancel()
@@ -254,5 +255,5 @@ func readsEndOfSession(pg *pgconn.PgConn) bool {
 	}
 }
 
-// unresolved leaves names to the caller's own dialer.
+// unresolved is a lookup function that returns host unchanged, so that the application's dialer resolves it.
 func unresolved(_ context.Context, host string) ([]string, error) { return []string{host}, nil }

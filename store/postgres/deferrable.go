@@ -12,17 +12,18 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// To fire a commit's deferred triggers makes all constraints immediate, and no statement returns them to
-// their defaults. So the next commit begins by deferring all, except those that the catalog calls
-// DEFERRABLE INITIALLY IMMEDIATE. The catalog also tells whether a deferred trigger can set off another: see cascade.go.
+// Firing a commit's deferred triggers makes all constraints immediate, and no statement restores their defaults. So the
+// next commit begins by deferring all constraints, except those that the catalog lists as DEFERRABLE INITIALLY
+// IMMEDIATE. The catalog also shows whether one deferred trigger can set off another: see cascade.go.
 //
-// The catalog is too large to read for each request. But each deferrable constraint has a trigger, and a new one gets a
-// higher oid than those before it. So a request ends by looking for deferrable triggers above the highest oid that was read.
-// By then it holds locks that keep further ones off its tables. That look misses a constraint that was altered or renamed, a
-// migration that commits after a later one, oids that have wrapped around, and what is newer than the transaction's
-// snapshot. The next read reports those.
+// The catalog is too large to read for each request. But each deferrable constraint has a trigger, and a new trigger
+// gets a higher OID than the earlier ones. So a request ends with a check for deferrable triggers above the highest OID
+// that was read. By then the request holds locks that prevent new triggers on its tables. The check misses a constraint
+// that was altered or renamed, a migration that commits after a later one, OIDs that have wrapped around, and anything
+// newer than the transaction's snapshot. The next read of the catalog logs such changes.
 
-// findDeferrable has the queries that newDeferrable takes the results of. The highest oid comes first, so that none below it is missed.
+// findDeferrable reads the highest trigger OID, the deferrable constraints, and the tables with deferrable triggers.
+// The highest OID is read first, so that the later queries miss nothing below it.
 var findDeferrable = []engine.Statement{
 	{SQL: `SELECT coalesce(max(oid),0)::int8,(current_setting('default_transaction_isolation') IN ('repeatable read','serializable'))::int FROM pg_catalog.pg_trigger`},
 	{SQL: `SELECT oid::int8,connamespace::regnamespace||'.'||quote_ident(conname),condeferred::int,has_schema_privilege(connamespace,'USAGE')::int,(contype='t')::int` +
@@ -32,18 +33,21 @@ var findDeferrable = []engine.Statement{
 
 const sqlIsDeferrable = `tgdeferrable AND (SELECT NOT pg_catalog.pg_is_other_temp_schema(relnamespace) FROM pg_catalog.pg_class r WHERE r.oid=tgrelid)`
 
-// sqlChecksKey goes by whether the trigger's function is built in. PostgreSQL 14 also calls a partition's copy of any trigger internal.
+// sqlChecksKey is true for a trigger that checks a key, which it recognises by its built-in function. tgisinternal
+// would be wrong, because PostgreSQL 14 also sets it for a partition's copy of any trigger.
 const sqlChecksKey = `(tgfoid<16384)`
 
 // newConstraint is the text whose cast fails if the catalog has changed.
 const newConstraint = "quorate repeats this batch, since a deferrable constraint is new: "
 
-// sqlRefuseNewTriggers has an upper bound only so that every plan uses the index.
+// sqlRefuseNewTriggers fails if a deferrable trigger's OID is at least the parameter. The upper bound is there only so
+// that every plan uses the index.
 const sqlRefuseNewTriggers = `SELECT ('` + newConstraint + `'||tgname)::int FROM pg_catalog.pg_trigger` +
 	` WHERE oid BETWEEN ?::oid AND 4294967295 AND ` + sqlIsDeferrable
 
-// A commit may create a trigger and drop it again, as one on a temporary table. Only the server's count of writes shows that
-// afterwards. The cursor of a batch runs the subquery with its first row, and makes the comparison with each.
+// sqlRefuseOwnTriggers fails if the batch has created a trigger. A commit may create one and drop it again, for example
+// on a temporary table, and afterwards only the server's count of writes shows that. The batch's cursor runs the
+// subquery once, for its first row, and makes the comparison for each row.
 const (
 	sqlTriggersMade      = `pg_catalog.pg_stat_get_xact_tuples_inserted('pg_catalog.pg_trigger'::regclass)`
 	sqlRefuseOwnTriggers = `CASE WHEN ` + sqlTriggersMade + `>(SELECT ` + sqlTriggersMade + `)` +
@@ -51,42 +55,45 @@ const (
 )
 
 const (
-	// maxDeferrableAge is how long the answer is used at most.
+	// maxDeferrableAge is how long a read of the catalog is used at most.
 	maxDeferrableAge = time.Minute
-	// maxImmediateNames is about where naming them for each commit costs as much as a transaction for each.
+	// maxImmediateNames is roughly the number of immediate constraints at which naming them for each commit costs as
+	// much as a transaction for each commit.
 	maxImmediateNames = 100
 )
 
-// constraint is a deferrable one.
+// constraint describes a deferrable constraint.
 type constraint struct {
 	name        string // with its schema, as in SQL
-	isDeferred  bool   // by default
+	isDeferred  bool   // it is INITIALLY DEFERRED
 	isReachable bool   // the role may use its schema
-	isTrigger   bool   // as opposed to a key
+	isTrigger   bool   // it is a constraint trigger, and not a key
 }
 
-// isDeferredKey tells the kind that calls for no statement of its own. So a database that has no other need not notice a new one.
+// isDeferredKey reports whether c is a key that is deferred by default. Such a constraint needs no statement of its
+// own, so if a database has only these, the engine need not notice a new one.
 func (c constraint) isDeferredKey() bool { return c.isDeferred && !c.isTrigger }
 
-// deferrable is what was read of the database's deferrable constraints, and the statements that they call for.
+// deferrable holds one read of the database's deferrable constraints, and the boundary statements that they require.
 type deferrable struct {
-	fire   []engine.Statement // end a commit
+	fire   []engine.Statement // fire the deferred triggers at the end of a commit
 	rearm  []engine.Statement // return the constraints to their defaults, for the next commit
-	verify []engine.Statement // refuse the request if the others are out of date
-	// forbidsSharing tells that a transaction has room for one commit.
+	verify []engine.Statement // fail if fire and rearm are out of date
+	// forbidsSharing is true if each commit needs its own transaction.
 	forbidsSharing bool
 
 	read       time.Time
 	isOutdated atomic.Bool
-	// isUnknown tells that the server has refused to show its catalog.
+	// isUnknown is true if the server has refused to show its catalog.
 	isUnknown   bool
 	constraints map[int64]constraint // by oid
-	// verify is sure to find a new constraint only above this oid.
+	// watchedAbove is the OID above which verify is certain to find a new constraint.
 	watchedAbove        int64
 	hasOnlyDeferredKeys bool
 }
 
-// readDeferrable asks the catalog, unless it has done so lately.
+// readDeferrable returns the deferrable constraints. It reads the catalog if the last read is too old or known to be
+// outdated, and logs any change that verify may have missed.
 func (e *Engine) readDeferrable(c *conn) (*deferrable, *failure) {
 	before := e.deferrable.Load()
 	if before != nil && !before.isOutdated.Load() && time.Since(before.read) < maxDeferrableAge {
@@ -98,7 +105,7 @@ func (e *Engine) readDeferrable(c *conn) (*deferrable, *failure) {
 	}
 	d := newDeferrable(answer)
 	if !e.deferrable.CompareAndSwap(before, d) {
-		return d, nil // Another connection has read it too, and reports what there is to report.
+		return d, nil // Another connection has read the catalog too, and logs the warnings.
 	}
 	wasUnknown := before != nil && before.isUnknown
 	if d.isUnknown && !wasUnknown {
@@ -112,7 +119,8 @@ func (e *Engine) readDeferrable(c *conn) (*deferrable, *failure) {
 	return d, nil
 }
 
-// missed returns the name of a constraint that has changed until a later read, unknown to verify. d may be nil.
+// missed returns the name of a constraint that differs between d and a later read in a way that d.verify may not have
+// noticed. It returns "" if there is none. d may be nil.
 func (d *deferrable) missed(later *deferrable) string {
 	if d == nil {
 		return ""
@@ -129,7 +137,8 @@ func (d *deferrable) missed(later *deferrable) string {
 	return ""
 }
 
-// newDeferrable takes the results of findDeferrable, of which there are none if it was refused.
+// newDeferrable builds a deferrable from the results of findDeferrable. answer is empty if the server refused the
+// queries.
 func newDeferrable(answer []engine.Result) *deferrable {
 	d := &deferrable{read: time.Now(), constraints: make(map[int64]constraint)}
 	if len(answer) != len(findDeferrable) {
@@ -167,12 +176,13 @@ func newDeferrable(answer []engine.Result) *deferrable {
 	d.fire = firing(withTriggers, withAny)
 	rearm, canRearm := rearming(d.constraints)
 	d.rearm = rearm
-	// With too many tables each commit is refused, so a batch would only fall apart.
+	// With too many tables, the boundary refuses every commit, so a batch would always be split.
 	d.forbidsSharing = !canRearm || withTriggers.isTooLong()
 	return d
 }
 
-// rearming returns the statements that take constraints from immediate to their defaults, if there are such.
+// rearming returns the statements that restore the constraints' defaults after all were made immediate. ok is false if
+// that is impossible or too costly.
 func rearming(constraints map[int64]constraint) (_ []engine.Statement, ok bool) {
 	var immediate []string
 	isDeferred := make(map[string]bool)
@@ -200,8 +210,8 @@ func rearming(constraints map[int64]constraint) (_ []engine.Statement, ok bool) 
 	return []engine.Statement{deferAll, boundary("SET CONSTRAINTS " + strings.Join(immediate, ",") + " IMMEDIATE")}, true
 }
 
-// showsChangedCatalog reports whether a constraint is new, or one that was named may be gone, or its schema gone or closed.
-// f may be nil.
+// showsChangedCatalog reports whether f suggests that the last read of the catalog is outdated. Either a constraint is
+// new, or a named constraint or its schema is gone or no longer accessible. f may be nil.
 func showsChangedCatalog(f *failure) bool {
 	if f == nil || !f.inBoundary || f.inApplication {
 		return false

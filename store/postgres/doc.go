@@ -97,7 +97,7 @@
 // the same time, and releases its locks.
 //
 // If there are several hosts, the engine uses the primary. It uses one server at a time, and never
-// returns to an earlier timeline, such as that of an old primary. The exception is a restored
+// returns to an earlier timeline, such as an old primary's timeline. The exception is a restored
 // backup: a server that answers in place of the previous one, and was started after that one's last
 // response. Timelines are compared only if the role may call pg_control_system and
 // pg_current_wal_lsn.
@@ -253,7 +253,7 @@
 //   - keepalives, keepalives_idle, keepalives_interval, keepalives_count and tcp_user_timeout
 //     override the engine's defaults, which detect a dead server in about 10 s. They do not apply
 //     to connections from [WithDialContext]. The engine also sets the session's tcp_keepalives_…
-//     and tcp_user_timeout on the server to these values, overriding those of the server and the
+//     and tcp_user_timeout on the server to these values, overriding the values of the server and the
 //     role. It does not do so with keepalives=0, or if the connection string has one of those
 //     server settings.
 //   - These are accepted but have no effect: target_session_attrs, sslcompression, gsslib,

@@ -28,25 +28,25 @@ type Engine struct {
 	pool               *pool
 	quotas             *quotas
 	texts              texts
-	idleLimit          time.Duration // of an interactive transaction: see pulse.go
+	idleLimit          time.Duration // how long an interactive transaction may be idle: see heartbeat.go
 	pacer              topic.Pacer
-	unprepared         atomic.Bool
-	loggedUnavailable  atomic.Bool            // the server could not be used, and it was logged
-	sequencesCheckedOn atomic.Pointer[string] // the serverID whose sequences were last found in order
+	unprepared         atomic.Bool            // true behind a pooler, or with WithUnpreparedStatements
+	loggedUnavailable  atomic.Bool            // true from the warning about an outage until a call succeeds
+	sequencesCheckedOn atomic.Pointer[string] // the last serverID whose sequences were not behind: see switchover.go
 	asyncCommitWarning sync.Once              // for the warning that commits do not wait for the disk
 
 	fullness   failures.Fullness
 	identity   atomic.Pointer[[]string]   // the store's names, or nil: see identity.go
-	deferrable atomic.Pointer[deferrable] // nil until a batch needs it
+	deferrable atomic.Pointer[deferrable] // nil until a commit with a boundary needs it
 
 	mu      sync.Mutex
-	openTxs map[*tx]struct{}
+	openTxs map[*tx]struct{} // the interactive transactions that Close must roll back
 }
 
 var _ engine.Transactor = (*Engine)(nil)
 
-// maxParams is what the protocol can count in a statement, less a reserve; other
-// engines have the same limit.
+// maxParams is the most parameters that a statement may have. The protocol allows more, but the other engines have this
+// limit.
 const maxParams = 32766
 
 // Open connects to a database. target is a URL, such as
@@ -118,8 +118,8 @@ func (e *Engine) Traits() engine.Traits {
 	}
 }
 
-// closeTimeout is how long Close waits for a server that does not answer. A broadcast that is still owed may take half
-// of it, and the rest is for interrupting the calls.
+// closeTimeout is how long Close waits for a server that does not answer. A pending broadcast may take half of that
+// time, and the rest is for interrupting the calls.
 const closeTimeout = 500 * time.Millisecond
 
 // Close interrupts running calls, waits for them, rolls back interactive transactions, and closes
@@ -142,7 +142,7 @@ func (e *Engine) Close() error {
 	return nil
 }
 
-// pingTimeout ends a Ping that waits for a synchronous standby which is gone.
+// pingTimeout ends a Ping that waits for an unreachable synchronous standby.
 const pingTimeout = 10 * time.Second
 
 // Ping returns nil if Exec would currently work. It makes one attempt of at most 10 seconds, and
@@ -172,7 +172,7 @@ func (e *Engine) Ping(ctx context.Context) error {
 // and otherwise nil.
 func (e *Engine) Trouble() error { return e.fullness.Trouble() }
 
-// foundPooler turns prepared statements off for good.
+// foundPooler turns prepared statements off permanently. The first call logs why.
 func (e *Engine) foundPooler(previous string) {
 	if !e.unprepared.Swap(true) {
 		e.opts.logger.Info("quorate: a pooler is in front of PostgreSQL: statements are no longer prepared", "reason", previous)
@@ -180,32 +180,30 @@ func (e *Engine) foundPooler(previous string) {
 	}
 }
 
-// maxContended and maxStale bound the attempts that follow each other without a
-// pause that matters.
+// These constants limit the retries of one call that have little or no pause between them.
 const (
 	maxRetriesAtOnce    = 20
 	maxRetriesOnNewConn = 5
 )
 
-// mode is how a call uses the pool.
+// mode is a set of flags that says how a call uses the pool.
 type mode uint8
 
 const (
-	// patient calls wait for a server that is not there. Others are tried once,
-	// but for connections that turn out to be of no use.
+	// waitForServer makes a call retry while the server is unavailable. Without it, a call retries only after a
+	// conflict with another transaction, or on an unusable connection.
 	waitForServer mode = 1 << iota
-	// keeping calls keep the connection if they succeed, and stay users of the
-	// pool.
+	// keepConn lets a successful call keep its connection. The caller must later call pool.put and pool.users.Done.
 	keepConn
-	// hasQuota calls are limited by a quota, so they do not count towards the share in share.go.
+	// hasQuota marks a call that a quota already limits. Such a call needs no permit from the concurrencyLimit.
 	hasQuota
-	// single calls enter quotas.singles. They enter it anew for each attempt, so that all of them can wait
-	// concurrently for an unreachable server.
+	// useSinglesQuota makes a call enter quotas.singles. It leaves the quota after each attempt, so that all such calls
+	// can wait concurrently for an unreachable server.
 	useSinglesQuota
 )
 
-// do runs body on a connection, again as long as it makes sense, and says what
-// became of it.
+// do runs body on a connection, and returns its last failure as the error of op. It retries according to the failure's
+// retryPolicy, but only if the attempt was not applied.
 func (e *Engine) do(ctx context.Context, op string, m mode, body func(*conn) *failure) (err error) {
 	if !e.pool.enter() {
 		return closedFailure().toError(op)
@@ -272,8 +270,7 @@ func (e *Engine) do(ctx context.Context, op string, m mode, body func(*conn) *fa
 	}
 }
 
-// sleep waits and returns true, or returns false as soon as ctx ends or the
-// engine closes.
+// sleep waits for d and returns true. It returns false as soon as ctx ends or the engine closes.
 func (e *Engine) sleep(ctx context.Context, d time.Duration) bool {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
@@ -281,7 +278,7 @@ func (e *Engine) sleep(ctx context.Context, d time.Duration) bool {
 	return retry.Sleep(ctx, d)
 }
 
-// attempt runs body on a connection, once.
+// attempt waits for the quota and the permit that m requires, and then runs body once on a connection.
 func (e *Engine) attempt(ctx context.Context, m mode, body func(*conn) *failure) *failure {
 	if m&useSinglesQuota != 0 {
 		if f := e.enter(ctx, &e.quotas.singles, 0); f != nil {
@@ -291,7 +288,7 @@ func (e *Engine) attempt(ctx context.Context, m mode, body func(*conn) *failure)
 	}
 	sizesOwnPool := e.sizesOwnPool()
 	if sizesOwnPool && m&hasQuota == 0 {
-		defer e.pool.limit.enter(ctx)() // so an interactive transaction holds a turn only to begin
+		defer e.pool.limit.enter(ctx)() // an interactive transaction holds its permit only while it begins
 		if ctx.Err() != nil {
 			return contextFailure(ctx)
 		}
@@ -315,7 +312,8 @@ func (e *Engine) attempt(ctx context.Context, m mode, body func(*conn) *failure)
 	return f
 }
 
-// interruptibly runs body on a connection, and interrupts it when ctx ends. See shortCall for the exception.
+// interruptibly runs body on c, and interrupts it when ctx ends. A call that is younger than shortCall first gets the
+// rest of that time to finish.
 func (e *Engine) interruptibly(ctx context.Context, c *conn, body func(*conn) *failure) *failure {
 	c.caller = ctx
 	defer func() { c.caller = nil }()
@@ -339,7 +337,8 @@ func (e *Engine) interruptibly(ctx context.Context, c *conn, body func(*conn) *f
 	return e.handleFailure(ctx, c, f)
 }
 
-// explain says of a failure that the engine has closed or the context has ended, if that is so.
+// handleFailure retires c and updates the pool if f requires that. It returns f, changed to name the real cause if the
+// engine has closed, ctx has ended, or a pooler has switched servers. f may be nil.
 func (e *Engine) handleFailure(ctx context.Context, c *conn, f *failure) *failure {
 	if f == nil {
 		return nil
@@ -348,7 +347,7 @@ func (e *Engine) handleFailure(ctx context.Context, c *conn, f *failure) *failur
 		c.retired = true
 		e.foundPooler("it lost a prepared statement")
 	}
-	if isOtherServer(f) { // new logins look at it
+	if isOtherServer(f) { // new logins will check the new server
 		f.reason, f.retry, f.err = engine.ErrUnavailable, retryOnNewConn, errors.New("the pooler has switched to another server")
 		c.retired = true
 		e.pool.dropIdle()

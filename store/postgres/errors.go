@@ -21,48 +21,48 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// failure is why an attempt failed, and whether another one makes sense. Texts of the
-// server in it are scrubbed.
+// failure describes why an attempt failed, and whether to retry. Any server text in it has been scrubbed of
+// credentials.
 type failure struct {
 	outcome      engine.Outcome
 	reason       error
 	err          error
-	code         string // the server's SQLSTATE, if it said one
+	code         string // the SQLSTATE, if the server sent one
 	retry        retryPolicy
 	isServerFull bool // a limit of the server, role or database allows no further connection
-	// unknownLock tells that nothing points to another transaction as the holder of the lock that was waited for.
+	// mayBeTransientLock is true after a lock timeout if nothing shows that another transaction holds the lock: see
+	// transient_lock.go.
 	mayBeTransientLock bool
-	// unconfirmed tells that the server's synchronous standby has not answered.
+	// unconfirmed is true if the server's synchronous standby has not confirmed the commit.
 	unconfirmed bool
-	// overdue tells that the application's statements have missed their deadline: see limits.
+	// overdue is true if the application's statements have missed their deadline: see [limits].
 	overdue bool
-	// ofApplication tells that it is the failure of a statement of the application, or of a trigger that it has deferred.
+	// inApplication is true if a statement of the application failed, or a trigger that it had deferred.
 	inApplication bool
-	inBoundary    bool // it is that of a statement between two commits
-	// undescribed tells that the server refused a statement when it was asked for the types of its parameters.
+	inBoundary    bool // the failed statement belongs to a boundary: see isolate.go
+	// inDescribe is true if the server refused a statement when it was asked for the types of its parameters.
 	inDescribe bool
 }
 
-// again says what to do after a failure that was not applied.
+// retryPolicy says what [Engine.do] does after a failure that was not applied.
 type retryPolicy uint8
 
 const (
 	noRetry           retryPolicy = iota
-	retryAtOnce                   // another transaction was in the way: try again at once, a few times
-	retryOnNewConn                // the connection or its statements were: take another one
-	retryOnNewPrimary             // the server is no longer the primary: look for it, once
-	retryWithBackoff              // the server cannot now: try again with pauses, until the time is up
+	retryAtOnce                   // another transaction conflicted: retry a few times, with almost no pause
+	retryOnNewConn                // the connection or its prepared statements are unusable
+	retryOnNewPrimary             // the server is no longer the primary: search for the new one, once
+	retryWithBackoff              // the server is unavailable: retry with pauses until WithRetryTimeout passes
 )
 
-// Error lets a failure to look at a new session pass as an error.
+// Error lets a failure pass through code that returns plain errors, such as the checks of a new session.
 func (f *failure) Error() string { return f.toError("connect").Error() }
 
 func (f *failure) toError(op string) error {
 	return &engine.Error{Op: op, Outcome: f.outcome, Reason: f.reason, Err: f.err}
 }
 
-// refused builds the failure of statement index that the server answered with an
-// error.
+// refused classifies the error with which the server answered the statement at index.
 func refused(s *scrub.Scrubber, index int, e *pgconn.PgError) *failure {
 	text := s.Text(message(e))
 	f := &failure{outcome: engine.NotApplied, err: errors.New(text), code: e.Code}
@@ -81,19 +81,19 @@ func refused(s *scrub.Scrubber, index int, e *pgconn.PgError) *failure {
 	case "55P03": // lock_timeout
 		f.reason, f.retry, f.mayBeTransientLock = engine.ErrLocked, retryWithBackoff, e.Where == ""
 		return f
-	case "26000", "42P05": // a pooler gave us a session without, or with, our prepared statement
+	case "26000", "42P05": // a pooler's session lacks our prepared statement, or already has its name
 		f.reason, f.retry = engine.ErrUnavailable, retryOnNewConn
 		return f
 	case "25P03": // idle_in_transaction_session_timeout
 		f.reason, f.retry = engine.ErrUnavailable, retryWithBackoff
 		return f
-	case "25006": // read-only transaction; after a failover another server may do
+	case "25006": // read-only transaction; after a failover, another server may accept the write
 		f.reason, f.retry = engine.ErrReadOnly, retryOnNewPrimary
 		return f
 	case "53100", "53400": // disk full, a configured limit
 		f.reason = engine.ErrFull
 		return f
-	case "57014": // statement_timeout, an administrator, or our own request: see explain
+	case "57014": // statement_timeout, an administrator, or our own cancel request: see handleFailure
 		f.reason = engine.ErrInterrupted
 		return f
 	case "28000", "28P01":
@@ -114,14 +114,14 @@ func refused(s *scrub.Scrubber, index int, e *pgconn.PgError) *failure {
 	case "08", "57", "58", "53": // connection, operator intervention, system error, resources
 		f.reason, f.retry = engine.ErrUnavailable, retryWithBackoff
 		return f
-	case "54": // a limit of the program's
+	case "54": // program limit exceeded
 		f.reason = engine.ErrTooLarge
 		return statement()
 	}
 	return statement()
 }
 
-// message is the server's text with what helps to find the cause, and its code.
+// message returns the server's message with its SQLSTATE, and with the name of the constraint if there is one.
 func message(e *pgconn.PgError) string {
 	s := e.Message
 	if e.ConstraintName != "" && !strings.Contains(s, e.ConstraintName) {
@@ -130,7 +130,7 @@ func message(e *pgconn.PgError) string {
 	return s + " (SQLSTATE " + e.Code + ")"
 }
 
-// unreachable builds the failure of an attempt to connect.
+// unreachable classifies the error of an attempt to connect.
 func unreachable(s *scrub.Scrubber, err error) *failure {
 	f := &failure{outcome: engine.NotApplied, reason: engine.ErrUnavailable, retry: retryWithBackoff, err: s.Error(err)}
 	var pg *pgconn.PgError
@@ -140,9 +140,9 @@ func unreachable(s *scrub.Scrubber, err error) *failure {
 		return known
 	case errors.Is(err, ErrForeignOwner):
 		f.reason, f.retry = nil, noRetry
-	case reasonOf(err) != engine.ErrUnavailable: // it does not speak as PostgreSQL does
+	case reasonOf(err) != engine.ErrUnavailable: // the peer does not speak PostgreSQL's protocol
 		f.reason, f.retry = reasonOf(err), noRetry
-	case isConnectionLost(err): // possibly in the middle of the authentication
+	case isConnectionLost(err): // retry, even if that happened during authentication
 	case isTLS(err):
 		f.reason, f.retry = engine.ErrInsecure, noRetry
 	case errors.Is(err, errUnsuitable):
@@ -179,7 +179,7 @@ const (
 	windowsHostUnreachable syscall.Errno = 10065
 )
 
-// broke reports whether the other side went away or fell silent, and so refused nothing.
+// isConnectionLost reports whether the peer closed the connection or stopped responding. Neither is a refusal.
 func isConnectionLost(err error) bool {
 	// A TLS alert is a net.OpError too, but of another operation.
 	var op *net.OpError
@@ -192,7 +192,7 @@ func isConnectionLost(err error) bool {
 		errors.Is(err, context.DeadlineExceeded) || errors.Is(err, os.ErrDeadlineExceeded)
 }
 
-// isTLS reports whether a connection failed for reasons of trust.
+// isTLS reports whether err comes from the TLS handshake, or from a TLS requirement that the server does not meet.
 func isTLS(err error) bool {
 	var cert *tls.CertificateVerificationError
 	var alert tls.AlertError
@@ -204,8 +204,7 @@ func isTLS(err error) bool {
 		strings.Contains(err.Error(), "channel binding required") || strings.Contains(err.Error(), "sslcertmode check failed")
 }
 
-// ended builds the failure of a call whose context ended before it had any
-// effect.
+// contextFailure returns the failure of a call whose context ended before the call had any effect.
 func contextFailure(ctx context.Context) *failure {
 	return &failure{outcome: engine.NotApplied, err: retry.Ended(ctx)}
 }
@@ -224,7 +223,7 @@ func unsuitable(format string, args ...any) error {
 	return fmt.Errorf("%w: %s", errUnsuitable, fmt.Sprintf(format, args...))
 }
 
-// reasonOf says why a connection is of no more use.
+// reasonOf returns the engine's error for an error that has made a connection unusable.
 func reasonOf(err error) error {
 	var long *pgproto3.ExceededMaxBodyLenErr
 	switch {

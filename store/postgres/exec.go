@@ -16,8 +16,8 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// rowsPerStatement is how many rows a statement of the store carries at most: see
-// the package's documentation.
+// rowsPerStatement is the most rows that one of the store's statements carries: see "Prepared statements" in the
+// package comment.
 const rowsPerStatement = 64
 
 // Exec runs stmts in order in one transaction, and returns one Result for each. All statements are
@@ -84,20 +84,20 @@ func (e *Engine) Exec(ctx context.Context, stmts []engine.Statement) ([]engine.R
 		limited := allowed
 		mustNotWait := allowed == firstTry || stage.Divisible
 		if mustNotWait && e.pool.servers[0].local["lock_timeout"] != "" {
-			limited.lock = 200 * time.Millisecond // that of the connection string is for writes that wait alone
+			limited.lock = 200 * time.Millisecond // the connection string's timeout is for writes that wait alone
 		}
 		limited.lock = max(limited.lock, transientLockWait)
 		if results, f = e.runLimited(c, stmts, limited, stage); f == nil {
 			return nil
 		}
-		if f.code == "53100" { // a configured limit is that of one statement
+		if f.code == "53100" { // disk full; 53400 is ErrFull too, but concerns only one statement
 			e.fullness.Note(f.toError("exec"))
 		}
 		if transientLockWait < maxTransientLockWait && e.waitedForTransientLock(c, stage, f) {
 			transientLockWait, f.retry = max(2*transientLockWait, minTransientLockWait), retryAtOnce
 			return f
 		}
-		// A deadlock may take as long as the wait for a lock, and come back as often.
+		// A deadlock can take as long as a lock timeout, and recur as often, so it is reported like one.
 		tries++
 		isDeadlock := f.code == "40P01"
 		keepsLosing := f.retry == retryAtOnce && tries > 2
@@ -120,7 +120,8 @@ func (e *Engine) Exec(ctx context.Context, stmts []engine.Statement) ([]engine.R
 	return results[:given], nil
 }
 
-// runLimited runs the statements of Exec within their allowance.
+// runLimited runs the statements of Exec within their allowance. If some are the application's, it chooses how to
+// isolate them, and repeats the request if the catalog has changed or a trigger may have caught a timeout.
 func (e *Engine) runLimited(c *conn, stmts []engine.Statement, a allowance, stage heldup.Stage) ([]engine.Result, *failure) {
 	if !slices.ContainsFunc(stmts, isApplication) {
 		list := frame(stmts, a, nil)
@@ -154,11 +155,12 @@ func (e *Engine) runLimited(c *conn, stmts []engine.Statement, a allowance, stag
 		return results, f
 	}
 	l := limits{lock: a.lock, time: a.application}
-	// A slow write would always miss the deadline of a limit on locks.
+	// A lock timeout also sets a deadline, which a slow write would always miss.
 	if l.lock == 0 && stage.State != heldup.Slow && e.pool.servers[0].local["lock_timeout"] == "" {
 		l.lock = lockLimit()
 	}
-	// Behind others, a statement waits twice: for its place at the row, and for the row. That must not pass for slowness.
+	// A statement that queues behind others waits twice: for its place in the row's queue, and then for the row. Those
+	// waits must not make it count as slow.
 	if isOwn && l.time > 0 {
 		l.time = max(l.time, 3*l.lock)
 	}
@@ -173,7 +175,7 @@ func (e *Engine) runLimited(c *conn, stmts []engine.Statement, a allowance, stag
 		if mayOmitBoundary && isRefusedByBoundary(f) && !c.wasInterrupted() {
 			mayTakeLong := a == allowance{}
 			if !mayTakeLong || !c.isIdle() {
-				return nil, overdueFailure() // It comes back as a slow write.
+				return nil, overdueFailure() // The sender retries it as a slow write.
 			}
 			return e.runWithoutBoundary(c, stmts, mayReset)
 		}
@@ -187,8 +189,9 @@ func (e *Engine) runLimited(c *conn, stmts []engine.Statement, a allowance, stag
 	}
 }
 
-// forbid refuses statements that begin or end transactions: each call is one. It also refuses the application's
-// statements if they would miss a hook of its pool.
+// rejectForbidden returns a failure if a statement begins or ends a transaction, because the engine controls
+// transactions itself. It also rejects the application's statements if they would miss a hook of the application's
+// pool.
 func (e *Engine) rejectForbidden(stmts []engine.Statement) *failure {
 	for i := range stmts {
 		if e.texts.get(stmts[i].SQL).controlsTx {
@@ -201,7 +204,7 @@ func (e *Engine) rejectForbidden(stmts []engine.Statement) *failure {
 	return nil
 }
 
-// usable answers an empty list: nil, or why the engine cannot be used.
+// checkUsable returns an error if the engine is closed or ctx has ended. It answers a call without statements.
 func (e *Engine) checkUsable(ctx context.Context, op string) error {
 	if !e.pool.enter() {
 		return closedFailure().toError(op)
@@ -213,12 +216,12 @@ func (e *Engine) checkUsable(ctx context.Context, op string) error {
 	return nil
 }
 
-// begin and end surround queries, so that they see one snapshot and change
-// nothing.
+// beginSnapshot and commitTx surround the statements of a query, so that they see one snapshot and change nothing.
+// commitTx also ends writes.
 var (
 	beginSnapshot = engine.Statement{SQL: "BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY"}
 	commitTx      = engine.Statement{SQL: "COMMIT"}
-	// beginSeparate is for enginectx.SeparateSnapshots.
+	// beginSeparate replaces beginSnapshot if the query has enginectx.SeparateSnapshots.
 	beginSeparate = engine.Statement{SQL: "BEGIN ISOLATION LEVEL READ COMMITTED READ ONLY"}
 )
 
@@ -233,7 +236,7 @@ func (e *Engine) Query(ctx context.Context, _ engine.Consistency, stmts []engine
 	if f := e.rejectForbidden(stmts); f != nil {
 		return nil, f.toError("query")
 	}
-	// A lone SELECT is its own snapshot. Anything else runs in a read-only transaction.
+	// A single plain SELECT has one snapshot anyway. Anything else runs in a read-only transaction.
 	single := len(stmts) == 1 && e.texts.get(stmts[0].SQL).isPlainSelect
 	confirm := enginectx.Replicated.In(ctx)
 	opening := beginSnapshot
@@ -281,7 +284,7 @@ func (c *conn) isIdle() bool {
 	return !isUnusable && !c.pg.IsClosed() && c.pg.TxStatus() == 'I'
 }
 
-// leave ends a transaction that a failure has left open.
+// rollbackIfOpen rolls back the connection's transaction, if one is open. It retires the connection if that fails.
 func (c *conn) rollbackIfOpen() {
 	if c.pg.IsClosed() || c.pg.TxStatus() == 'I' {
 		return
@@ -297,8 +300,9 @@ func (c *conn) rollbackIfOpen() {
 	}
 }
 
-// shifted counts the refused statement without the engine's own around the
-// caller's.
+// adjustStatementIndex makes the index of a refused statement refer to the caller's count statements, and returns f.
+// before is the number of the engine's statements that preceded them. If one of the engine's statements failed, the
+// caller's nearest statement is blamed. f may be nil.
 func adjustStatementIndex(f *failure, before, count int) *failure {
 	if f == nil {
 		return nil
@@ -309,8 +313,8 @@ func adjustStatementIndex(f *failure, before, count int) *failure {
 	return f
 }
 
-// lockSchema makes concurrent calls of Define take turns: CREATE TABLE IF NOT EXISTS
-// may fail when two of them find nothing there. The number is arbitrary.
+// lockSchema serialises concurrent calls of Define. Two CREATE TABLE IF NOT EXISTS may fail if both find no table. The
+// number is arbitrary.
 var lockSchema = engine.Statement{SQL: "SELECT pg_advisory_xact_lock(5791837264019283746)"}
 
 // Define runs schema statements in order in one transaction. Each must be idempotent, so add
@@ -337,11 +341,11 @@ func (e *Engine) Define(ctx context.Context, ddl []string) error {
 		}
 		stmts = append(stmts, engine.Statement{SQL: sql})
 	}
-	// CREATE IF NOT EXISTS leaves alone what another role has planted in the meantime.
+	// CREATE IF NOT EXISTS accepts an object that another role has created since the login, so check the owners again.
 	stmts = append(stmts, e.opts.inspection()...)
 	for tries, locked := 0, 0; ; tries++ {
-		// Whoever needs a table queues behind a statement that waits for it. The longer waits get past
-		// transactions that overlap.
+		// Everyone who needs a table queues behind a statement that waits for its lock, so the waits are short. Their
+		// length varies, because only a longer wait gets past overlapping transactions.
 		stmts[first-1] = limitLocks(nameLimit, millis(50*time.Millisecond<<(locked%4)))
 		err := e.do(ctx, "define", waitForServer, func(c *conn) *failure {
 			j, f := e.newJob(stmts, engine.Unknown)
@@ -355,7 +359,7 @@ func (e *Engine) Define(ctx context.Context, ddl []string) error {
 			} else if f != nil {
 				var st *engine.StatementError
 				if errors.As(f.err, &st) && tries < maxRetriesOnNewConn && existsAlready(st.Message) {
-					f.retry = retryAtOnce // another program made it just now, without our lock
+					f.retry = retryAtOnce // another program has just created it, without lockSchema
 				}
 			}
 			if f == nil {
@@ -385,7 +389,7 @@ func (e *Engine) Define(ctx context.Context, ddl []string) error {
 	}
 }
 
-// existsAlready reports whether the message of an error says that a table, index or type of that name is there.
+// existsAlready reports whether an error message says that a table, index or type with that name already exists.
 func existsAlready(message string) bool {
 	return strings.Contains(message, "42P07") || strings.Contains(message, "pg_type_typname_nsp_index") || strings.Contains(message, "pg_class_relname_nsp_index")
 }

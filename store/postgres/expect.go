@@ -10,14 +10,14 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// A transaction has ended before its counts arrive, so the server itself has to check
+// A transaction has already committed when its row counts arrive, so the server itself must check
 // [engine.Statement.Expect]. Plain SQL cannot raise an error, but a cast can fail.
 
-// miscounted is the text whose cast fails, for whoever reads the server's log.
+// miscounted is the text whose cast fails if the count is wrong. It is worded for readers of the server's log.
 const miscounted = "quorate undoes this transaction: another one came first"
 
-// counting wraps a statement, so that it fails unless it changes as many rows as a further
-// parameter says.
+// counting returns t wrapped in a check that fails unless the statement changes the expected number of rows. That
+// number is an additional, last parameter.
 func (t *text) counting() *text {
 	if wrapped := t.counted.Load(); wrapped != nil {
 		return wrapped
@@ -34,7 +34,8 @@ func (t *text) counting() *text {
 	return wrapped
 }
 
-// isMiscounted reports whether err is that of the check. The error of any other cast may quote a user's text.
+// isMiscounted reports whether err comes from the check that counting adds. It tests more than the message, because the
+// error of any other cast may quote a user's text.
 func isMiscounted(st *engine.Statement, err error) bool {
 	e, ok := errors.AsType[*pgconn.PgError](err)
 	return ok && st.Expect > 0 && e.Code == "22P02" && strings.Contains(e.Message, miscounted)

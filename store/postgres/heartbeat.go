@@ -7,17 +7,19 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// The kernel of a frozen process answers the server's probes, so an interactive transaction would keep its locks for as
-// long as the process stands. The server therefore ends one that stays idle. A caller that is merely slow must not lose
-// its transaction to that, so the engine sends a statement now and then while it is open.
+// The kernel of a frozen process still answers the server's probes, so an interactive transaction would keep its locks
+// for as long as the process is frozen. The engine therefore makes the server abort a transaction that stays idle. A
+// caller that is merely slow must not lose its transaction, so the engine sends heartbeats while the transaction is
+// open.
 //
-// A limit that the server, the role or the connection string has set is meant for slow callers too. It stays, and the
-// engine then sends nothing.
+// An idle timeout from the server, the role or the connection string is meant for slow callers too. The engine leaves
+// it in force, and then sends no heartbeats.
 
-// defaultIdleLimit is the default lease.
+// defaultIdleLimit equals the default duration of a lease.
 const defaultIdleLimit = 15 * time.Second
 
-// limitIdleness returns a row if it has set the limit.
+// limitIdleness returns a statement that sets the transaction's idle timeout, unless the session has one. The statement
+// returns a row if it has set the timeout.
 func limitIdleness(limit time.Duration) engine.Statement {
 	const name = "'idle_in_transaction_session_timeout'"
 	return engine.Statement{
@@ -31,6 +33,7 @@ var heartbeat = engine.Statement{SQL: "SELECT 'quorate: the transaction is still
 // beatLater sets the timer of the next heartbeat. The caller holds mu.
 func (t *tx) beatLater() { t.heartbeatTimer = time.AfterFunc(t.e.idleLimit/3, t.beat) }
 
+// beat sends a heartbeat and schedules the next. If the heartbeat fails, it rolls the transaction back.
 func (t *tx) beat() {
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -48,7 +51,8 @@ func (t *tx) beat() {
 	t.beatLater()
 }
 
-// lock takes mu for a call. The end of its context ends the transaction anyway, so it also ends a heartbeat that hangs.
+// lock locks mu for a call. A hanging heartbeat may hold mu, so it is cancelled if ctx ends. The end of ctx ends the
+// transaction anyway.
 func (t *tx) lock(ctx context.Context) {
 	if t.mu.TryLock() {
 		return

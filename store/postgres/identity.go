@@ -12,13 +12,14 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// An address may come to lead to another cluster. If that has the store's rows, it is a restored dump, a copy or a
-// subscriber, and the pool follows. If it has those of another store, it is refused. A server that shows no identity has
-// to be believed: its restore may be under way, or its backup from an earlier release.
+// An address may start to lead to another cluster. If that cluster has the store's identity, it is a restored dump, a
+// copy or a subscriber, and the pool moves to it. If it has another store's identity, it is refused. A server without
+// an identity must be accepted, because its restore may still be running, or its backup may be from an earlier release.
 
 var errOtherStore = errors.New("the server has the tables of another store than the one that this process has used; if that is intended, restart the process")
 
-// learnIdentity does what the context of a call asks for.
+// learnIdentity reads or establishes the store's identity, if ctx asks for that and the engine does not know it yet. It
+// fails only if the connection is unusable or has reached another server.
 func (e *Engine) learnIdentity(ctx context.Context, c *conn) *failure {
 	wish := enginectx.IdentityWishOf(ctx)
 	if wish == 0 || e.identity.Load() != nil {
@@ -46,7 +47,7 @@ func (e *Engine) readIdentity(c *conn, wish enginectx.IdentityWish) ([]string, *
 	return names, f
 }
 
-// vet refuses a new connection to another cluster that holds another store.
+// verifyStore refuses a new connection if it leads to another cluster that holds a different store.
 func (p *pool) verifyStore(ctx context.Context, c *conn) *failure {
 	known := p.e.identity.Load()
 	p.mu.Lock()
@@ -64,9 +65,9 @@ func (p *pool) verifyStore(ctx context.Context, c *conn) *failure {
 	case !stop():
 		why = ctx.Err()
 	case f != nil:
-		why = fmt.Errorf("read the store's identity: %v", f.err) // it must not pass for the refusal of a caller's statement
+		why = fmt.Errorf("read the store's identity: %v", f.err) // not wrapped, or it could look like a caller's error
 	case shown == nil:
-		p.e.identity.Store(nil) // it may get another, which its copies would then show
+		p.e.identity.Store(nil) // the server may get a new identity, which its copies would then have
 		return nil
 	case slices.ContainsFunc(shown, func(name string) bool { return slices.Contains(*known, name) }):
 		return nil

@@ -15,19 +15,22 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// Commits share a transaction, yet the application's statements in each must behave as in one of their own.
-// So what ends a transaction follows each commit: its deferred triggers fire, its temporary tables go, and
-// all settings and the role are reset. Nothing depends on what the statements are seen to do.
+// Several commits may share a transaction, yet the application's statements in each must behave as if they had their
+// own. Each commit is therefore followed by a boundary, which imitates the end of a transaction. It fires the deferred
+// triggers, drops the temporary tables, and resets all settings and the role. The engine never inspects the statements
+// to decide what to reset.
 //
-// RESET ALL is the only way to reset settings that the server does not list. It also wipes what has to last:
-// the deadline of the batch, and the settings that a pooler has made on its session. A cursor carries those
-// across. Each of its rows does a job as a side effect, and MOVE runs the next one. A lone commit mostly needs no cursor: see lone.go.
+// RESET ALL is the only way to reset custom settings, which the server does not list. But it also clears state that
+// must last: the batch's deadline, and the settings that a pooler has made on its session. A cursor preserves that
+// state. Each of its rows performs an action as a side effect, and MOVE runs the next row. A single commit usually
+// needs no cursor: see without_cursor.go.
 //
-// The cursor can carry a setting that the server does not list only if it is told the name. So RESET ALL is for a session
-// that nobody else has prepared, or whose settings the application has named. On any other, only the end of a transaction
-// undoes a commit's settings. There a request with several commits is refused, and the store sends each by itself.
+// The cursor can preserve a custom setting only if it knows the name. So RESET ALL is used only if nobody else has set
+// up the session, or if the application has named its settings. On any other session, only the end of a transaction
+// undoes a commit's settings. There a request with several commits is refused, and the store sends each commit
+// separately.
 
-// nameBoundary is the name of the statements around those of a commit.
+// nameBoundary is the Name of the statements that the engine puts around the application's statements.
 const nameBoundary = "boundary"
 
 func boundary(sql string, args ...engine.Value) engine.Statement {
@@ -40,54 +43,56 @@ var (
 	resetSettings = boundary("RESET ALL")
 	nextRow       = boundary("MOVE quorate_commits")
 
-	// An open cursor would be in the way of another commit's of that name. Such a batch goes again in parts.
+	// refuseOpenCursors fails if a commit has left a cursor open, which could collide with another commit's cursor of
+	// the same name. The batch is then split and resent.
 	refuseOpenCursors = boundary(`SELECT ('quorate repeats this batch in parts, since a cursor was left open: '||name)::int FROM pg_catalog.pg_cursors` +
 		` WHERE name NOT IN ('','quorate_commits') AND name NOT LIKE '<unnamed portal %' AND creation_time>=pg_catalog.now()`)
 )
 
-// runsApplication reports whether a statement runs code of the application.
+// runsApplication reports whether st runs the application's code, either directly or by firing deferred triggers.
 func runsApplication(st *engine.Statement) bool {
 	return isApplication(*st) || st.SQL == fireDeferred.SQL || st.SQL == commitAndChain.SQL
 }
 
-// row is a job of the cursor. The first row after rowKeep starts the clock, and each later one checks it.
+// cursorRow is the action that one row of the cursor performs. The first row after rowKeep also starts the clock, and
+// each later row checks the deadline.
 type cursorRow string
 
 const (
-	rowKeep    cursorRow = "keep"    // notes the settings of the session
-	rowRestore cursorRow = "restore" // follows RESET ALL, and makes the settings with which a commit begins
-	rowCheck   cursorRow = "check"   // does no more than that
+	rowKeep    cursorRow = "keep"    // saves the session's settings
+	rowRestore cursorRow = "restore" // follows RESET ALL, and applies the settings with which a commit begins
+	rowCheck   cursorRow = "check"   // only checks the deadline
 )
 
-// checkEvery is after how many statements of one commit the clock is checked.
+// checkEvery is the number of a commit's statements between two checks of the deadline.
 const checkEvery = 4
 
-// overdue is the text whose cast fails once the deadline has passed.
+// overdue is the text that a statement casts to an integer, in order to fail once the deadline has passed.
 const overdue = "quorate repeats this batch with other time limits: "
 
-// overdueFailure is that of statements which have missed their deadline.
+// overdueFailure returns the failure of statements that have missed their deadline.
 func overdueFailure() *failure {
 	return &failure{outcome: engine.NotApplied, reason: engine.ErrInterrupted, overdue: true,
 		err: errors.New("the application's statements have taken too long for a batch")}
 }
 
-// isOverdue reports whether err is that of the deadline.
+// isOverdue reports whether st has failed with err because it checked the deadline and found it passed.
 func isOverdue(st *engine.Statement, err error) bool {
 	e, ok := errors.AsType[*pgconn.PgError](err)
 	return ok && st.Name == nameBoundary && e.Code == "22P02" && strings.Contains(e.Message, overdue)
 }
 
-// limits are those of the application's statements in one request. Zero is no limit of the engine's.
+// limits holds the timeouts for the application's statements in one request. Zero means that the engine sets none.
 //
-// A trigger can catch the error of either limit, and go on as if it had done its work. But a limit has
-// struck only if that much time has passed. So the statements count only if all of them together have
-// taken less than the shorter one.
+// A trigger can catch the error of either timeout, and continue as if it had done its work. But a timeout can only fire
+// after that much time has passed. The statements are therefore committed only if together they took less than the
+// shorter timeout.
 type limits struct {
 	lock time.Duration // for each lock
 	time time.Duration // for all statements together
 }
 
-// deadline returns the time after which the statements do not count, or zero.
+// deadline returns the shorter timeout, after which the statements must be rolled back. It is zero if neither is set.
 func (l limits) deadline() time.Duration {
 	if l.lock == 0 || l.time == 0 {
 		return max(l.lock, l.time)
@@ -95,8 +100,8 @@ func (l limits) deadline() time.Duration {
 	return min(l.lock, l.time)
 }
 
-// mayBeCaught reports whether a failure may be no more than the doing of a limit whose error a trigger has
-// caught, or has replaced with one of its own. took is the time of the whole request.
+// mayBeCaught reports whether f may result from a timeout whose error a trigger has caught, or replaced with its own.
+// took is the duration of the whole request.
 func (l limits) mayBeCaught(f *failure, took time.Duration) bool {
 	_, refused := errors.AsType[*engine.StatementError](f.err)
 	cameLate := l.deadline() > 0 && took >= l.deadline()
@@ -104,25 +109,25 @@ func (l limits) mayBeCaught(f *failure, took time.Duration) bool {
 	return f.overdue || mayBeReplaced
 }
 
-// sessionState is what the login has found out about the settings of a connection.
+// sessionState is what the login has learned about a connection's session.
 type sessionState struct {
-	kept []string // the names of those that others have made, and RESET ALL would undo
-	off  []string // the names of those that the engine has turned off
-	// isPristine tells that no pooler, proxy or login trigger can have made a setting.
+	kept []string // the settings to restore after a commit: identitySettings, and those that others have made
+	off  []string // the planner settings that the engine has turned off for the session
+	// isPristine is true if no pooler, proxy, login trigger or AfterConnect hook can have made a setting.
 	isPristine bool
-	// hasTemporary tells that others have made temporary tables, which have to stay.
+	// hasTemporary is true if others have created temporary tables, which must not be dropped.
 	hasTemporary bool
-	// hasCitus tells that the database has that extension.
+	// hasCitus is true if the database has the Citus extension.
 	hasCitus bool
 }
 
-// sessionOrigin returns the server's process, and the numbers of login triggers, temporary relations and extensions named citus.
-// A pooler or proxy tells its client another process than the server has.
+// sessionOrigin returns the backend's process id, and the numbers of login triggers, temporary relations and extensions
+// named citus. A pooler or proxy reports a different process id to its client, which reveals it.
 var sessionOrigin = engine.Statement{SQL: "SELECT pg_backend_pid(),(SELECT count(*) FROM pg_event_trigger WHERE evtevent='login' AND evtenabled<>'D')," +
 	"(SELECT count(*) FROM pg_class WHERE pg_my_temp_schema()<>0 AND relnamespace=pg_my_temp_schema())," +
 	"(SELECT count(*) FROM pg_extension WHERE extname='citus')"}
 
-// noteOrigin reads the result of sessionOrigin. told is the process that the login has named.
+// noteOrigin records the result of sessionOrigin. reportedPID is the process id that the client received at login.
 func (s *sessionState) noteOrigin(origin engine.Result, reportedPID uint32, pooled bool) {
 	if len(origin.Values) != 4 {
 		return
@@ -134,18 +139,19 @@ func (s *sessionState) noteOrigin(origin engine.Result, reportedPID uint32, pool
 	s.hasCitus = citus != engine.Int(0)
 }
 
-// sessionSettings names the settings that were made after the session began.
+// sessionSettings lists the settings that were made after the session began.
 var sessionSettings = engine.Statement{SQL: "SELECT name FROM pg_catalog.pg_settings WHERE source OPERATOR(pg_catalog.=) 'session'"}
 
 var settingName = regexp.MustCompile(`^[A-Za-z_][\w.]{0,127}$`)
 
-// identity is the settings that tell who the session is. To set the first resets the second.
+// identitySettings determine the session's user and role. Their order matters, because setting the first resets the
+// second.
 var identitySettings = []string{"session_authorization", "role"}
 
-// newSessionState reads the results of sessionSettings and setPlanner.
+// newSessionState builds the state from the results of sessionSettings (found) and setPlanner (planner).
 func newSessionState(found, planner engine.Result, pooled bool) sessionState {
 	s := sessionState{kept: slices.Clone(identitySettings)}
-	if pooled { // the pooler makes these only on sessions that need it
+	if pooled { // a pooler sets these only on sessions that need it, so found may lack them
 		s.kept = append(s.kept, "client_encoding", "DateStyle", "TimeZone", "application_name")
 	}
 	for _, v := range found.Values {
@@ -162,38 +168,38 @@ func newSessionState(found, planner engine.Result, pooled bool) sessionState {
 	return s
 }
 
-// form is what stands around the statements of a commit.
+// form selects the statements that the engine puts around a commit's statements.
 type form uint8
 
 const (
-	withCursor      form = iota
-	withoutCursor        // nothing has to be carried, so there is no cursor: see lone.go
-	withoutBoundary      // no boundary follows them: see realend.go
+	withCursor      form = iota // the general form: see addCommits
+	withoutCursor               // nothing must survive RESET ALL: see without_cursor.go
+	withoutBoundary             // only a real COMMIT follows: see without_boundary.go
 )
 
-// isolation is how the commits of one request are kept apart.
+// isolation describes how the commits of one request are isolated from each other and from the engine.
 type isolation struct {
 	limits  limits
 	session sessionState
-	// mayReset tells that RESET ALL wipes nothing that the cursor does not carry.
+	// mayReset is true if RESET ALL is safe, because the engine can restore every setting that must last.
 	mayReset bool
 	several  bool // the request has more than one commit
 	form     form
-	// local are the settings with which each commit begins, beside those of the session.
+	// local holds the transaction-level settings with which each commit begins, in addition to the session's.
 	local map[string]string
-	// off are the planner's settings that the engine has turned off for the transaction alone.
+	// off names the planner settings that the engine has turned off for this transaction only.
 	off        []string
 	deferrable *deferrable
 }
 
-// sessionOf returns the state of c's session, whose kept settings include those that the application has named.
+// sessionOf returns the state of c's session, with the names from WithSessionSettings added to the kept settings.
 func (e *Engine) sessionOf(c *conn) sessionState {
 	s := c.session
 	s.kept = slices.Concat(s.kept, e.opts.sessionSettings)
 	return s
 }
 
-// newIsolation returns that of a request on c.
+// newIsolation returns the isolation for a request on c. It reads the deferrable constraints if they are out of date.
 func (e *Engine) newIsolation(c *conn, l limits, several, mayReset bool) (_ *isolation, f *failure) {
 	iso := &isolation{limits: l, session: e.sessionOf(c), mayReset: mayReset, several: several, local: make(map[string]string)}
 	hasOnlyLoginSettings := c.session.isPristine && slices.Equal(iso.session.kept, identitySettings)
@@ -216,7 +222,7 @@ func (iso *isolation) separatesCommits() bool {
 	return iso.mayReset && !iso.session.hasTemporary && !iso.deferrable.forbidsSharing
 }
 
-// warnOfUnsharedSteps says why a boundary does not separate commits, and what helps.
+// warnOfUnsharedSteps logs why a boundary cannot separate commits, and how to fix that.
 func (e *Engine) warnOfUnsharedSteps(iso *isolation) {
 	reason := "a pooler, a proxy, a login trigger or AfterConnect may have prepared the session"
 	fix := "remove postgres.WithSharedTransactions() to run them side by side, or add postgres.WithSessionSettings() to let them share batches"
@@ -230,15 +236,15 @@ func (e *Engine) warnOfUnsharedSteps(iso *isolation) {
 	e.opts.logger.Warn("quorate: steps with SQL are committed one at a time, which is slow", "reason", reason, "cure", fix)
 }
 
-// keptSettings returns the expression for an array of the session's own settings, and those that make the settings again
-// from such an array, which they call kept.
+// keptSettings returns SQL expressions that save and restore the session's own settings. array yields their current
+// values. Each expression in restore sets one of them from such an array, which must be named kept.
 func (iso *isolation) keptSettings() (array string, restore []string) {
 	var values []string
 	for i, name := range iso.session.kept {
 		current := "pg_catalog.current_setting('" + name + "',true)"
 		kept := "kept[" + strconv.Itoa(i+1) + "]"
 		step := "pg_catalog.set_config('" + name + "'," + kept + ",false)"
-		// RESET ALL leaves the identity alone, where a local value may hide one for the session.
+		// identitySettings are always set: RESET ALL skips them, and a local value may hide a changed session value.
 		if i >= len(identitySettings) {
 			step = "CASE WHEN " + current + "<>" + kept + " THEN " + step + " END"
 		}
@@ -248,7 +254,8 @@ func (iso *isolation) keptSettings() (array string, restore []string) {
 	return "ARRAY[" + strings.Join(values, ",") + "]", restore
 }
 
-// declare returns the statement that opens the cursor. It has to come before the transaction's settings.
+// declare returns the statement that opens the cursor with the given rows. It must precede the transaction's settings,
+// or the cursor would save them as the session's.
 func (iso *isolation) declare(rows []cursorRow) engine.Statement {
 	var args []engine.Value
 	param := func(text string) string {
@@ -279,13 +286,13 @@ func (iso *isolation) declare(rows []cursorRow) engine.Statement {
 	return boundary(sql.String(), args...)
 }
 
-// localSteps returns the expressions that make the transaction's settings for a commit, with their arguments.
+// localSteps returns the expressions that apply a commit's transaction-level settings, and their arguments.
 func (iso *isolation) localSteps() (steps []string, args []engine.Value) {
 	for _, name := range slices.Sorted(maps.Keys(iso.local)) {
 		steps = append(steps, "pg_catalog.set_config('"+name+"',?,true)")
 		args = append(args, engine.Text(iso.local[name]))
 	}
-	if iso.limits.time > 0 { // a lower limit of the server's stays
+	if iso.limits.time > 0 { // a lower statement_timeout on the server remains in force
 		// The limit varies at random, so as a literal it would need a hundred prepared statements.
 		limit := engine.Text(millis(iso.limits.time) + "ms")
 		steps = append(steps, "CASE WHEN pg_catalog.current_setting('statement_timeout')::interval NOT BETWEEN '1ms' AND ?::interval"+
@@ -295,9 +302,10 @@ func (iso *isolation) localSteps() (steps []string, args []engine.Value) {
 	return steps, args
 }
 
-// resume returns the statement that gives the session back to the engine.
+// resume returns the statement that restores the engine's own lock timeout and planner settings after the application's
+// statements.
 func (iso *isolation) resume() engine.Statement {
-	sql := "SELECT pg_catalog.set_config('lock_timeout',?,true)" // commits that notify take turns at a lock
+	sql := "SELECT pg_catalog.set_config('lock_timeout',?,true)" // commits that notify queue for a lock
 	for _, name := range iso.session.off {
 		sql += ",pg_catalog.set_config('" + name + "','0',false)"
 	}

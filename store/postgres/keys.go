@@ -15,10 +15,10 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// The driver takes each key that it does not know for a setting of the server. This file has the
-// keys that libpq and pgx's higher layers keep for themselves.
+// The driver sends every key that it does not know to the server as a setting. This file handles the keys that are
+// meant for the client instead, in libpq or in pgx's higher layers.
 
-// limitedKeys lists the values that can be honoured. A key without any must be empty.
+// limitedKeys maps keys to the values that the engine supports. A key without supported values must be empty.
 var limitedKeys = map[string][]string{
 	"gssencmode":               {"disable", "prefer"},
 	"gssdelegation":            {"0"},
@@ -32,18 +32,18 @@ var limitedKeys = map[string][]string{
 	"oauth_issuer": nil, "oauth_client_id": nil, "oauth_client_secret": nil, "oauth_scope": nil,
 }
 
-// tlsVersions are in the order of their numbers.
+// tlsVersions is in ascending order, which limitTLS relies on.
 var tlsVersions = []string{"TLSv1", "TLSv1.1", "TLSv1.2", "TLSv1.3"}
 
 var (
 	numberKeys = []string{"keepalives", "keepalives_idle", "keepalives_interval", "keepalives_count", "tcp_user_timeout"}
 	textKeys   = []string{"hostaddr", "fallback_application_name", "trusted_owners"}
-	// idleKeys choose a library, ask for what no supported server does, or tune the application's own
-	// use of pgx, as do all that begin with pool_.
+	// ignoredKeys have no effect. They choose a library, ask for something that no supported server does, or tune the
+	// application's own use of pgx. Keys that begin with pool_ are ignored too.
 	ignoredKeys = []string{"gsslib", "sslcompression", "default_query_exec_mode", "statement_cache_capacity", "description_cache_capacity"}
 )
 
-// clientKeys are the keys of a connection string that are not for the server, with checked values.
+// clientKeys holds the keys of a connection string that are not meant for the server, with their validated values.
 type clientKeys map[string]string
 
 func isClientKey(key string) bool {
@@ -76,7 +76,8 @@ func badKey(key, reason string) error {
 	return &engine.InvalidError{Field: "connection string", Reason: "has the key " + key + ", which " + reason}
 }
 
-// number returns the value of one of the numberKeys, or -1 if that leaves the choice to the system.
+// number returns the value of one of the numberKeys, or otherwise if the key is not set. For a value of zero or less it
+// returns -1, which leaves the choice to the system.
 func (k clientKeys) number(key string, otherwise int) int {
 	switch n, err := strconv.Atoi(k[key]); {
 	case err != nil:
@@ -99,8 +100,8 @@ func (k clientKeys) limitTLS(cfg *tls.Config) {
 	}
 }
 
-// hostAddresses returns the address that hostaddr gives for each host, or none without that key.
-// It also returns target with the addresses as hosts where it names none, which the driver needs.
+// hostAddresses returns the address that the key hostaddr gives for each host, or nil without that key. It also returns
+// target, with the addresses filled in as hosts where it names none, because the driver needs a host.
 func hostAddresses(target string) (_ string, addrs []string, _ error) {
 	// Ports cannot be matched to hosts yet, and other modes list each host twice.
 	cfg, err := parseConfig(override(target, "port", "", "sslmode", "require"))
@@ -129,12 +130,12 @@ func hostsOf(cfg *pgconn.Config) []*pgconn.FallbackConfig {
 }
 
 var (
-	// lastIsEmpty matches a list whose last key would take what is appended for its value.
+	// lastIsEmpty matches a key=value list whose last value is empty. Any appended text would be parsed as that value.
 	lastIsEmpty = regexp.MustCompile(`(^|\s)\w+\s*=\s*$`)
 	quoteValue  = strings.NewReplacer(`\`, `\\`, `'`, `\'`)
 )
 
-// override appends keys and values to a connection string. They take the place of what it says itself.
+// override appends pairs of keys and values to a connection string. They replace any earlier values of those keys.
 func override(target string, pairs ...string) string {
 	for pair := range slices.Chunk(pairs, 2) {
 		if isURL(target) {

@@ -21,11 +21,11 @@ import (
 //
 // The engine copies the configuration and opens its own connections, so an exhausted or closed pool
 // cannot delay lease renewals. [WithMaxConns] sets their number, regardless of the pool's size.
-// Options override the configuration, and the errors are those of [Open].
+// Options override the configuration, and opening can fail like [Open].
 //
 //   - The engine uses the pool's hosts, credentials, TLS settings, run-time parameters, dialer and
 //     resolver. MaxConnLifetime becomes the default for [WithMaxLifetime]. The engine's TCP
-//     keepalive settings replace those of the dialer.
+//     keepalive settings replace the dialer's settings.
 //   - BeforeConnect, AfterConnect and BeforeClose run for each connection. So do the callbacks of
 //     pgconn.Config, except OnNotification and BuildContextWatcherHandler. They must return when
 //     their context ends, which happens after ConnectTimeout, 10 seconds by default. If
@@ -57,7 +57,7 @@ func Like[P *pgxpool.Pool | *pgxpool.Config](pool P, opts ...Option) engine.Sour
 	})
 }
 
-// copyConfig returns nil if there is no configuration.
+// copyConfig returns a copy of the pool's configuration, or nil if it has none.
 func copyConfig[P *pgxpool.Pool | *pgxpool.Config](pool P) *pgxpool.Config {
 	if pool == nil {
 		return nil
@@ -84,7 +84,7 @@ func openLike(ctx context.Context, config *pgxpool.Config, opts []Option) (*Engi
 	return connectEngine(ctx, o, nil)
 }
 
-// current returns the hosts for one new connection. With [Like] they are found anew each time, since
+// currentServers returns the hosts for one new connection. With [Like], they are computed anew each time, because
 // BeforeConnect may change anything.
 func (p *pool) currentServers(ctx context.Context, hasConnected bool) ([]*server, *failure) {
 	o := p.e.opts
@@ -95,7 +95,7 @@ func (p *pool) currentServers(ctx context.Context, hasConnected bool) ([]*server
 	if f != nil {
 		return nil, f
 	}
-	if !hasConnected { // the engine is still being opened, so nobody else has it
+	if !hasConnected { // the engine is still being opened, so no other goroutine reads p.servers
 		p.servers = servers
 	}
 	if !maps.Equal(servers[0].local, p.servers[0].local) {
@@ -104,7 +104,7 @@ func (p *pool) currentServers(ctx context.Context, hasConnected bool) ([]*server
 	return servers, nil
 }
 
-// servers runs BeforeConnect, and returns the hosts of the configuration that it leaves.
+// servers runs BeforeConnect on a copy of the configuration, and returns the resulting hosts.
 func (m *appPool) servers(ctx context.Context, o *options) ([]*server, *failure) {
 	login := m.config.ConnConfig.Copy()
 	if m.config.BeforeConnect != nil {
@@ -133,7 +133,8 @@ func (m *appPool) servers(ctx context.Context, o *options) ([]*server, *failure)
 	} else {
 		cfg.DialFunc = probing.around(cfg.DialFunc)
 	}
-	// The engine sends its own requests to cancel, and ends a context to look at an idle connection.
+	// The engine sends its own cancel requests. It also lets a context expire to poll an idle connection, which must
+	// cancel nothing.
 	cfg.BuildContextWatcherHandler = func(pg *pgconn.PgConn) ctxwatch.Handler {
 		return &pgconn.DeadlineContextWatcherHandler{Conn: pg.Conn()}
 	}
@@ -155,7 +156,7 @@ func (m *appPool) servers(ctx context.Context, o *options) ([]*server, *failure)
 	return servers, nil
 }
 
-// unfitModel builds the failure of a configuration that no further attempt mends.
+// configFailure returns the failure for an invalid configuration, which a retry cannot fix.
 func configFailure(err error) *failure {
 	return &failure{outcome: engine.NotApplied, err: err}
 }

@@ -15,7 +15,8 @@ import (
 	"github.com/jackc/pgx/v5/pgxpool"
 )
 
-// model is the application's pool, like whose connections the engine opens its own.
+// appPool represents the application's pool that was passed to [Like]. The engine opens its own connections with the
+// same configuration.
 type appPool struct {
 	config *pgxpool.Config
 	log    *slog.Logger
@@ -23,22 +24,23 @@ type appPool struct {
 	resetWarning, poolerWarning sync.Once // for the warnings about the settings of AfterConnect
 }
 
-// errHookSkipped is why the application's SQL is refused if [model.preparesEachUse].
+// errHookSkipped is the error for the application's SQL if [appPool.preparesEachUse] is true.
 var errHookSkipped = errors.New("the pool's PrepareConn or BeforeAcquire does not run on Quorate's connections, so this SQL would lack what it sets: " +
 	"give postgres.Like a copy of the configuration without that hook, and call set_config in the transaction")
 
-// changesOwnTable matches what a fleet itself adds to a commit as if it were the application's SQL, for example to restart
-// a run. No hook concerns those tables.
+// changesOwnTable matches the statements that a fleet itself adds to a commit as if they were the application's SQL,
+// for example to restart a run. They change only Quorate's tables, which no hook concerns.
 var changesOwnTable = regexp.MustCompile(`^(DELETE FROM|UPDATE) (quorate_\w+ |trace WHERE execution_id=)`)
 
-// preparesEachUse reports whether the pool has a hook before each use of a connection. It may set a tenant from the
-// caller's context, which does not reach a commit. m may be nil.
+// preparesEachUse reports whether the pool runs a hook before each use of a connection. Such a hook may set a tenant
+// from the caller's context, which is not available to a commit. m may be nil.
 func (m *appPool) preparesEachUse() bool {
 	//lint:ignore SA1019 Applications still set BeforeAcquire.
 	return m != nil && (m.config.PrepareConn != nil || m.config.BeforeAcquire != nil)
 }
 
-// logIn opens the driver's connection. With [Like] that goes through pgx, whose connection the hooks and the tracer take.
+// logIn opens the driver's connection. With [Like] it connects through pgx, because the hooks and the tracer take a
+// *pgx.Conn.
 func (c *conn) logIn(ctx context.Context, cfg *pgconn.Config) (err error) {
 	if c.server.pgx == nil {
 		c.pg, err = pgconn.ConnectConfig(ctx, cfg)
@@ -46,7 +48,8 @@ func (c *conn) logIn(ctx context.Context, cfg *pgconn.Config) (err error) {
 	}
 	login := *c.server.pgx
 	login.Config = *cfg
-	// These two run in afterConnect. Before that, the dialer would take a request to cancel for another login.
+	// afterConnect runs these two hooks. If they ran during the login, the dialer would mistake a cancel request for
+	// another login.
 	login.ValidateConnect, login.AfterConnect = nil, nil
 	if theirs := c.server.cfg.OnNotice; theirs != nil {
 		login.OnNotice = func(pg *pgconn.PgConn, n *pgconn.Notice) {
@@ -71,7 +74,7 @@ func (m *appPool) afterConnect(ctx context.Context, c *conn) (changed bool, _ er
 	c.in.remaining.Store(c.maxResponse)
 	if validate := c.server.cfg.ValidateConnect; validate != nil {
 		err := validate(ctx, c.pg)
-		_, isSecondChoice := errors.AsType[*pgconn.NotPreferredError](err) // as the primary is with prefer-standby
+		_, isSecondChoice := errors.AsType[*pgconn.NotPreferredError](err) // the primary is such a choice under prefer-standby
 		if err != nil && !isSecondChoice {
 			return false, fmt.Errorf("ValidateConnect: %w", err)
 		}
@@ -101,9 +104,10 @@ func isReserved(setting string) bool {
 	return setting == "lock_timeout" || setting == "client_min_messages" || exactValues[setting] != ""
 }
 
-// adopt makes a session fit for the engine after the application has changed it.
+// adopt makes a session usable for the engine after the application's hooks have run SQL on it. It resets the reserved
+// settings that they have changed. Behind a pooler, it only logs a warning.
 func (m *appPool) adopt(ctx context.Context, c *conn, pooled bool) error {
-	c.session.isPristine = false // RESET ALL would wipe the settings that the server does not list
+	c.session.isPristine = false // RESET ALL would clear the hooks' custom settings
 	if pooled {
 		m.poolerWarning.Do(func() {
 			m.log.Warn("quorate: AfterConnect runs SQL behind a pooler, where its settings do not reach Quorate's transactions",

@@ -15,7 +15,7 @@ import (
 // host is one host of the application's configuration.
 type host struct {
 	pgconn.FallbackConfig
-	isTLSOptional bool // the application would also connect without
+	isTLSOptional bool // the application's pool would also connect without TLS
 }
 
 // distinctHosts returns each host once, with TLS if any of its entries has it.
@@ -38,15 +38,15 @@ func distinctHosts(cfg *pgconn.Config) []host {
 	return hosts
 }
 
-// lacksOptionalTLS reports whether a login has failed where the application's would go on in plain text.
-// The driver has no type for that error.
+// lacksOptionalTLS reports whether the server has refused TLS, and the application's pool would continue in plain text.
+// It matches the message, because the driver has no type for that error.
 func (s *server) lacksOptionalTLS(err error) bool {
 	return s.isTLSOptional && err != nil && strings.Contains(err.Error(), "server refused TLS")
 }
 
 var errNoFallback = errors.New("there is no fallback to plain text for other machines: say sslmode=disable if you want that")
 
-// dialWithoutTLS connects in plain text to a server that has refused TLS, unless that is another machine.
+// dialWithoutTLS connects in plain text to a local server that has refused TLS. For a remote server it fails.
 func (p *pool) dialWithoutTLS(ctx context.Context, s *server, refusal error) (*conn, error) {
 	if !isLocal(s.cfg.Host) {
 		return nil, fmt.Errorf("%w; %w", refusal, errNoFallback)

@@ -6,13 +6,15 @@ import (
 	"github.com/jackc/pgx/v5"
 )
 
-// isTraced reports whether the application's tracer is told of requests. The checks of a login belong to no call.
+// isTraced reports whether the application's tracer should see the current request. It does not see the checks of a
+// login, which belong to no call.
 func (c *conn) isTraced() bool {
 	return c.pgx != nil && c.server.pgx.Tracer != nil && c.caller != nil
 }
 
-// trace tells the tracer of a request, and returns what tells it of the end. A request is one query to it,
-// since its statements have no times of their own. Arguments are left out: they hold payloads, which tracers log.
+// trace reports the start of a request to the tracer, and returns the function that reports its end. The request
+// appears as one query, because its statements cannot be timed separately. Arguments are omitted, because they hold
+// payloads, which tracers would log.
 func (c *conn) trace(j *job) (end func(*failure)) {
 	texts := make([]string, len(j.stmts))
 	for i := range j.stmts {

@@ -13,14 +13,15 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// Passwords, tokens and root certificates are renewed while a pool lives, so each connection gets its own.
-// The driver does the same for the client's certificate.
+// Passwords, tokens and root certificates may be renewed while a pool is open, so they are read again for each new
+// connection. The driver does the same for the client's certificate.
 
 // renewed returns a copy of s with the credentials for one new connection.
 func (s *server) renewed(ctx context.Context, o *options) (*server, *failure) {
 	one := *s
 	one.cfg = s.cfg.Copy()
-	// The driver reads the files while it parses. If one is being replaced, what Open read has to do.
+	// The driver reads the files while it parses. If that fails because a file is being replaced, the values from Open
+	// are used.
 	for _, target := range s.sources {
 		now, err := parseConfig(target)
 		if err != nil {
@@ -31,7 +32,7 @@ func (s *server) renewed(ctx context.Context, o *options) (*server, *failure) {
 		hasRoots := now.TLSConfig != nil && now.TLSConfig.RootCAs != nil
 		if o.tls == nil && hadRoots && hasRoots {
 			old.RootCAs = now.TLSConfig.RootCAs
-			if old.VerifyPeerCertificate != nil && now.TLSConfig.VerifyPeerCertificate != nil { // it has the roots of verify-ca
+			if old.VerifyPeerCertificate != nil && now.TLSConfig.VerifyPeerCertificate != nil { // it holds verify-ca's roots
 				old.VerifyPeerCertificate = now.TLSConfig.VerifyPeerCertificate
 			}
 		}
@@ -74,8 +75,8 @@ func appendSecrets(secrets []string, cfg *pgconn.Config) []string {
 	if cfg.Password != "" {
 		secrets = append(secrets, cfg.Password, cfg.User+":"+cfg.Password)
 	}
-	// In user%3Apassword the password becomes part of the user's name. A role may have a colon, so that
-	// cannot be refused. The server quotes the name cut to its limit.
+	// With user%3Apassword in a URL, the password becomes part of the user name. That cannot be refused, because a
+	// role's name may contain a colon. The server truncates a long name before it quotes it, so both forms are secret.
 	const maxName = 63
 	for _, user := range []string{cfg.User, cfg.User[:min(len(cfg.User), maxName)]} {
 		if _, rest, _ := strings.Cut(user, ":"); rest != "" {
@@ -85,8 +86,8 @@ func appendSecrets(secrets []string, cfg *pgconn.Config) []string {
 	return secrets
 }
 
-// forFiles returns a connection string for which the driver looks up one host's password in the password
-// file, whatever has become of the environment since cfg was parsed.
+// forFiles returns a connection string that makes the driver look up one host's password in the password file. It names
+// the host, user and database, so later changes to the environment do not affect them.
 func forFiles(target string, cfg *pgconn.Config, host *pgconn.FallbackConfig) string {
 	return override(target, "host", host.Host, "port", strconv.Itoa(int(host.Port)), "user", cfg.User, "dbname", cmp.Or(cfg.Database, cfg.User), "password", "")
 }

@@ -51,8 +51,8 @@ func (e *Engine) Listen(ctx context.Context, channel string, wake func()) error 
 	}
 }
 
-// listen listens on one connection, until the pool moves to another server or the connection has said a lot, of
-// which the driver may keep some.
+// listen listens on one connection. It returns nil if the caller should continue on a new one: when the pool has moved
+// to another server, or when the connection has received many bytes, which the driver may have retained.
 func (e *Engine) listen(ctx context.Context, op, channel string, wake func()) error {
 	if e.unprepared.Load() {
 		return (&failure{outcome: engine.NotApplied, err: fmt.Errorf("%w: a pooler does not deliver notifications", errors.ErrUnsupported)}).toError(op)

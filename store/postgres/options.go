@@ -19,7 +19,7 @@ type Option func(*options)
 
 type options struct {
 	maxConns      int
-	fixedPool     bool // maxConns was given
+	fixedPool     bool // WithMaxConns was given
 	maxLifetime   time.Duration
 	retryTimeout  time.Duration
 	maxResponse   int64
@@ -34,7 +34,7 @@ type options struct {
 
 	sharesTransactions bool
 	sessionSettings    []string
-	namesSettings      bool // sessionSettings was given, if only as an empty list
+	namesSettings      bool // WithSessionSettings was given, even if without names
 }
 
 func newOptions(opts []Option) (*options, error) {
@@ -158,7 +158,7 @@ func WithTrustedOwners(roles ...string) Option {
 }
 
 // WithPassword sets a function that supplies the password for each new connection, overriding the
-// connection string. Use it for expiring tokens, such as those of a cloud's IAM. addr is host:port,
+// connection string. Use it for expiring tokens, such as a cloud's IAM tokens. addr is host:port,
 // or a socket path.
 //
 // The function must be safe for concurrent use, and return when ctx ends, which happens after

@@ -19,8 +19,9 @@ import (
 
 func beginsOwnTransaction(st engine.Statement) bool { return st.Name == appsql.OwnName }
 
-// sqlCheckClockAtCommit covers the deferred triggers too. COMMIT runs the query of such a cursor after the last of them, and
-// undoes the transaction if it fails. The reset of the session closes the cursor.
+// sqlCheckClockAtCommit is a form of sqlCheckClock that includes the time of the deferred triggers. COMMIT runs the
+// query of a WITH HOLD cursor after the last trigger, and rolls back if the query fails. The reset of the session
+// closes the cursor.
 const sqlCheckClockAtCommit = "DECLARE quorate_clock NO SCROLL CURSOR WITH HOLD FOR " + sqlCheckClock
 
 // runOwnTransaction runs a request whose only commit has its own transaction. a limits Quorate's statements, and l
@@ -54,8 +55,9 @@ func joinSelects(first, second engine.Statement) engine.Statement {
 	return boundary(first.SQL+","+strings.TrimPrefix(second.SQL, "SELECT "), slices.Concat(first.Args, second.Args)...)
 }
 
-// sqlServersLockTimeout is the lock_timeout of the role or the database. The engine's login hides it, so it is looked up
-// in the server's order. On other sessions the result is NULL, which resets the setting.
+// sqlServersLockTimeout is the lock_timeout that is configured for the role or the database. The engine's login
+// overrides that value, so it is looked up in the catalog, with the server's order of precedence. On a session without
+// the engine's login settings, the result is NULL, which resets the setting.
 const sqlServersLockTimeout = `CASE WHEN pg_catalog.current_setting('quorate.session',true)='on' THEN COALESCE((` +
 	`SELECT pg_catalog.split_part(setting,'=',2) FROM pg_catalog.pg_db_role_setting,pg_catalog.unnest(setconfig) setting` +
 	` WHERE setting LIKE 'lock\_timeout=%'` +
@@ -63,7 +65,8 @@ const sqlServersLockTimeout = `CASE WHEN pg_catalog.current_setting('quorate.ses
 	` AND setdatabase IN (0,(SELECT oid FROM pg_catalog.pg_database WHERE datname=pg_catalog.current_database()))` +
 	` ORDER BY setrole DESC,setdatabase DESC LIMIT 1),'0') END`
 
-// liftSettings returns the statement that undoes the engine's settings for the rest of the transaction, except for a limit on locks.
+// liftSettings returns the statement that undoes the engine's settings for the rest of the transaction. The lock
+// timeout becomes l.lock if that is set, and otherwise the value from the connection string or the server.
 func (e *Engine) liftSettings(c *conn, l limits) engine.Statement {
 	st := engine.Statement{SQL: "SELECT pg_catalog.set_config('lock_timeout'," + sqlServersLockTimeout + ",true)"}
 	if l.lock > 0 {

@@ -8,13 +8,13 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// The server's parameters of a statement are its arguments, or an array for each column of them. If it
-// expects a number of rows, that follows.
+// A statement's parameters on the server are its arguments. With Statement.Arrays, there is instead one array for each
+// column of the arguments. With Statement.Expect, the expected number of rows is an additional, last parameter.
 
-// arrayOf maps types to those of their arrays.
+// arrayOf maps the OID of a type to the OID of its array type.
 var arrayOf = map[uint32]uint32{oidBytes: 1001, oidText: 1009, oidInt8: 1016, oidFloat8: 1022}
 
-// width returns the number of parameters that a statement's own text must have.
+// width returns the number of parameters that st.SQL must have, which excludes the parameter for Expect.
 func width(st *engine.Statement) int {
 	if st.Arrays {
 		return len(st.Args) / st.Rows
@@ -32,7 +32,7 @@ func elementType(st *engine.Statement, column int) uint32 {
 	return oidText
 }
 
-// checkArrays refuses arguments that make no arrays.
+// checkArrays returns an error unless st's arguments form whole rows, with a single type in each column.
 func checkArrays(st *engine.Statement) error {
 	if st.Rows < 1 || len(st.Args)%st.Rows != 0 {
 		return fmt.Errorf("%d arguments for %d rows", len(st.Args), st.Rows)
@@ -53,7 +53,7 @@ func checkArrays(st *engine.Statement) error {
 	return nil
 }
 
-// paramCount returns the number of the server's parameters.
+// paramCount returns the number of parameters that are sent for st, including the parameter for Expect.
 func paramCount(st *engine.Statement) int {
 	if st.Expect > 0 {
 		return width(st) + 1
@@ -61,7 +61,8 @@ func paramCount(st *engine.Statement) int {
 	return width(st)
 }
 
-// paramType returns the type of one of the server's parameters, and whether it stands for the present.
+// paramType returns the type of st's parameter i, or 0 if the server chooses it. now is true if the argument is an
+// [engine.Now].
 func paramType(st *engine.Statement, i int) (oid uint32, now bool) {
 	switch {
 	case i == width(st):
@@ -74,8 +75,8 @@ func paramType(st *engine.Statement, i int) (oid uint32, now bool) {
 	return typeOf(st.Args[i]), st.Args[i].Kind() == engine.KindNow
 }
 
-// arguments encodes the parameters of one statement. It is used again for the next
-// one, as soon as that one is in the connection's buffer.
+// arguments holds the encoded parameters of one statement. It is reused for the next statement as soon as the driver
+// has copied them into its send buffer.
 type arguments struct {
 	buf     []byte
 	values  [][]byte
@@ -83,7 +84,8 @@ type arguments struct {
 	types   []uint32
 }
 
-// set encodes the parameters of st. types are those that the server has chosen, if an argument adapts.
+// set encodes the parameters of st. types has the parameter types from describe, and is needed only if an argument
+// adapts.
 func (a *arguments) set(st *engine.Statement, types []parameter) {
 	if size := encodedSize(st); size > cap(a.buf) {
 		clear(a.values[:cap(a.values)]) // they point into the old buffer

@@ -28,7 +28,8 @@ func Pgx(tx interface {
 
 type pgxExec func(ctx context.Context, sql string, args ...any) (pgconn.CommandTag, error)
 
-// IsPgxTransaction spares the store the statement by which it tells a pool from a transaction.
+// IsPgxTransaction marks a known transaction, so the store skips the statement by which it distinguishes a pool from a
+// transaction.
 func (pgxExec) IsPgxTransaction() {}
 
 func (exec pgxExec) ExecContext(ctx context.Context, query string, args ...any) (sql.Result, error) {
@@ -40,7 +41,7 @@ type pgxQuerier interface {
 	Query(ctx context.Context, sql string, args ...any) (pgx.Rows, error)
 }
 
-// pgxTx can also read, which enqueuing with a key takes.
+// pgxTx is a transaction that can also run queries, which enqueuing with a key requires.
 type pgxTx struct {
 	pgxExec
 	querier pgxQuerier

@@ -16,31 +16,31 @@ import (
 )
 
 const (
-	// maxIdle is when a pool of the default size closes a connection other than its last. It is below
-	// the time for which another process tries to connect.
+	// maxIdle is the idle time after which a pool of the default size closes a connection other than its last. It is
+	// shorter than the default time for which another process retries to connect.
 	maxIdle = 20 * time.Second
-	// fullPause is how long a pool makes do with its connections after a full server has refused one.
+	// fullPause is how long the pool relies on its existing connections after a full server has refused another.
 	fullPause = time.Second
 	// maxRenewalWait limits how long a renewal waits for a busy connection while the process is short of CPU.
 	maxRenewalWait = 3 * time.Second
-	// refillTimeout limits a login in the background, which keeps a slot from the calls.
+	// refillTimeout limits a login in the background, because it occupies a slot that a call could use.
 	refillTimeout = 4 * time.Second
 )
 
-// pool holds the connections, all to one server: see primary.go. It has no lasting goroutine of its own: a connection
-// is checked when it is taken.
+// pool holds the connections, which all lead to one server: see primary.go. It has no permanent goroutine, so it checks
+// a connection when a call takes it.
 type pool struct {
 	servers []*server
 	e       *Engine
-	slots   chan struct{}
+	slots   chan struct{} // a semaphore with one slot for each connection that may be in use
 	limit   *concurrencyLimit
 
 	ending     context.Context // ends when the pool closes
 	end        context.CancelFunc
 	users      sync.WaitGroup // calls that have, or wait for, a connection
-	background sync.WaitGroup // connections that are being closed, and a survey
+	background sync.WaitGroup // connections that are being closed, and findNewerPrimarySoon
 
-	// givenUp ends when the engine's Close no longer waits for requests to cancel, or for connections to close in order.
+	// givenUp ends when the engine's Close stops waiting for cancel requests, and for connections to close cleanly.
 	givenUp context.Context
 	giveUp  context.CancelFunc
 
@@ -51,14 +51,14 @@ type pool struct {
 	closed       bool
 	idle         []*conn // the last one is taken first
 	busy         map[*conn]struct{}
-	first        int  // the server to be tried first
-	hasConnected bool // there was a connection once
+	first        int  // the index of the server to try first
+	hasConnected bool // true once a login has succeeded
 
-	primary       *primary // nil until then
+	primary       *primary // the server in use; nil before the first login
 	lastRefusedID string   // the id of the last server whose refusal was logged
 
 	reaper      *time.Timer // set while idle connections may have to be closed
-	fullFailure failure     // the last one by a full server
+	fullFailure failure     // the last refusal by a full server, which happened at fullAt
 	fullAt      time.Time
 	waiting     []chan *conn // calls that wait for a busy connection, oldest first
 }
@@ -70,8 +70,8 @@ func newPool(e *Engine, servers []*server) *pool {
 	return p
 }
 
-// enter announces a call; the caller calls users.Done at its end. It returns
-// false if the pool is closed.
+// enter registers a call, and returns false if the pool is closed. If it returns true, the caller must call users.Done
+// when the call ends.
 func (p *pool) enter() bool {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -81,8 +81,8 @@ func (p *pool) enter() bool {
 	return !p.closed
 }
 
-// get returns a connection, which the caller gives back with put. It blocks while
-// all are in use, until ctx or the pool ends.
+// get returns a connection, which the caller must release with put. While all are in use, it blocks until ctx ends or
+// the pool closes.
 func (p *pool) get(ctx context.Context) (*conn, *failure) {
 	select {
 	case p.slots <- struct{}{}:
@@ -112,11 +112,12 @@ func (p *pool) get(ctx context.Context) (*conn, *failure) {
 		return nil, closedFailure()
 	}
 	c.begin()
-	c.severIfSuperseded() // the pool may have moved since its login
+	c.severIfSuperseded() // the pool may have changed servers since c's login
 	p.busy[c] = struct{}{}
 	return c, nil
 }
 
+// take returns a usable idle connection, or else a new one. The caller holds a slot.
 func (p *pool) take(ctx context.Context) (*conn, *failure) {
 	for {
 		c, f := p.reuse(ctx)
@@ -138,8 +139,8 @@ func (p *pool) take(ctx context.Context) (*conn, *failure) {
 	}
 }
 
-// refill opens a connection after a call has run out of time for that. A login takes several round trips, so calls with
-// short deadlines could otherwise never replace the connections that a stall has cost them.
+// refill opens a connection in the background after a call has run out of time to do so. A login takes several round
+// trips, so calls with short deadlines could otherwise never replace the connections that a stall has cost them.
 func (p *pool) refill() {
 	defer p.refilling.Store(false)
 	select {
@@ -162,7 +163,8 @@ func (p *pool) refill() {
 	<-p.slots
 }
 
-// makeDo notes that a full server has refused a connection, and reports whether the pool has others.
+// noteServerFull records that a full server has refused a connection, and reports whether the pool has any to use
+// instead.
 func (p *pool) noteServerFull(refusal *failure) bool {
 	p.mu.Lock()
 	p.fullFailure, p.fullAt = *refusal, time.Now()
@@ -174,9 +176,9 @@ func (p *pool) noteServerFull(refusal *failure) bool {
 	return open > 0
 }
 
-// reuse returns a connection that the pool has, or nil if a new one should be opened. While the server
-// is full it waits for a busy one. So does a renewal in a process that is short of CPU, where the round trips of a login
-// can take half of the lease.
+// reuse returns an existing connection, or nil if the caller should open a new one. While the server is full, it waits
+// for a busy connection. It also does so for a lease renewal in a process that is short of CPU, where the round trips
+// of a login can take half of the lease.
 func (p *pool) reuse(ctx context.Context) (*conn, *failure) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -231,9 +233,8 @@ func renewalWait(ctx context.Context) time.Duration {
 	return min(maxRenewalWait, time.Until(deadline)/3)
 }
 
-// connect opens a connection to the first server that can be used, beginning with the
-// one that was used last. If ctx ends meanwhile, the next call begins with the next
-// server, so that one that does not answer is in the way of one call at most.
+// connect opens a connection to the first usable server, beginning with the one that was used last. If ctx ends
+// meanwhile, the next call begins with the next server, so an unresponsive server delays at most one call.
 func (p *pool) connect(ctx context.Context) (*conn, *failure) {
 	dialing, cancel := context.WithCancel(ctx)
 	defer cancel()
@@ -282,7 +283,7 @@ func (p *pool) connect(ctx context.Context) (*conn, *failure) {
 	return nil, why
 }
 
-// login opens a connection to one server, with the credentials of this moment.
+// login opens a connection to one server with fresh credentials, and checks that the pool may use that server.
 func (p *pool) login(ctx context.Context, s *server) (*conn, *failure) {
 	s, f := s.renewed(ctx, p.e.opts)
 	if f != nil {
@@ -310,7 +311,8 @@ func (p *pool) login(ctx context.Context, s *server) (*conn, *failure) {
 	return c, nil
 }
 
-// dial opens a connection to one server, again without settings if that is a pooler.
+// dial opens a connection to one server. If the result reveals a pooler, it connects again without the session
+// settings.
 func (p *pool) dial(ctx context.Context, s *server) (*conn, error) {
 	pooled := p.e.unprepared.Load()
 	c, err := s.connect(ctx, pooled, p)
@@ -318,7 +320,7 @@ func (p *pool) dial(ctx context.Context, s *server) (*conn, error) {
 	var why string
 	switch {
 	case !pooled && errors.As(err, &refusal) && (refusal.Code == "08P01" || refusal.Code == "0A000"):
-		why = "it refuses settings at the start of a session" // as no PostgreSQL does
+		why = "it refuses settings at the start of a session" // PostgreSQL itself never does
 	case errors.Is(err, errSettingsIgnored):
 		why = "it ignores settings at the start of a session"
 	default:
@@ -330,14 +332,15 @@ func (p *pool) dial(ctx context.Context, s *server) (*conn, error) {
 	return c, err
 }
 
-// passOver makes new connections try the other servers before one that refuses writes.
+// tryLast makes new connections try all other servers before s, which has refused a write.
 func (p *pool) tryLast(s *server) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	p.first = s.place + 1 // connect wraps it around
 }
 
-// put gives a connection back, to the next call that waits for one.
+// put releases a connection. If it is still usable, it goes to the oldest waiting call or becomes idle. Otherwise it is
+// closed.
 func (p *pool) put(c *conn) {
 	good, silent := c.finish(), c.isSilent()
 	p.mu.Lock()
@@ -358,22 +361,21 @@ func (p *pool) put(c *conn) {
 		p.discard(c)
 	}
 	if silent {
-		// What cut it off may have cut off others too: only those are kept that the
-		// server has answered since.
+		// The same network failure may have cut off other connections. Keep only those that have finished a call since
+		// this call began.
 		p.discardIdleIf(func(other *conn) bool { return other.last.Before(c.since) })
 	}
 	p.mu.Unlock()
 	<-p.slots
 }
 
-// open returns the number of connections.
 func (p *pool) connCount() int {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	return len(p.idle) + len(p.busy)
 }
 
-// trim closes the connections beyond keep that have been idle for that long.
+// trim closes connections that have been idle for at least idle, until the pool has only keep connections.
 func (p *pool) trim(keep int, idle time.Duration) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -384,7 +386,7 @@ func (p *pool) trim(keep int, idle time.Duration) {
 	}
 }
 
-// reapLater sees to it that idle connections are closed even if no call follows. The caller holds mu.
+// reapLater sets a timer that closes idle connections even if no further call arrives. The caller holds mu.
 func (p *pool) reapLater() {
 	if p.reaper != nil || p.closed {
 		return
@@ -401,7 +403,7 @@ func (p *pool) reapLater() {
 	})
 }
 
-// forget drops the idle connections: the primary is elsewhere.
+// dropIdle closes all idle connections. It is called when they may lead to a server that is no longer the primary.
 func (p *pool) dropIdle() {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -411,7 +413,7 @@ func (p *pool) dropIdle() {
 	p.idle = nil
 }
 
-// discardIdle drops some of the idle connections. The caller holds mu.
+// discardIdleIf closes the idle connections for which isUseless is true. The caller holds mu.
 func (p *pool) discardIdleIf(isUseless func(*conn) bool) {
 	p.idle = slices.DeleteFunc(p.idle, func(c *conn) bool {
 		if !isUseless(c) {
@@ -422,8 +424,7 @@ func (p *pool) discardIdleIf(isUseless func(*conn) bool) {
 	})
 }
 
-// discard closes a connection in the background, which may take a while if the server
-// does not answer.
+// discard closes a connection in the background, because that may take a while if the server does not answer.
 func (p *pool) discard(c *conn) { p.background.Go(c.close) }
 
 // interrupt closes the pool to new calls and interrupts those under way.

@@ -12,13 +12,13 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// A pooler in transaction mode shares sessions among its clients, so it refuses or ignores
-// settings at login. Behind one, each transaction begins by making its own.
+// A pooler in transaction mode shares sessions among its clients, so it refuses or ignores settings at login. Behind a
+// pooler, each transaction therefore begins by applying the settings itself.
 
 var errSettingsIgnored = errors.New("the settings of the session have not reached the server")
 
-// perTransaction lists the settings of a connection string that are made in each transaction
-// behind a pooler. Others stay in the login, where they may be meant for the pooler itself.
+// perTransaction lists the settings of a connection string that each transaction applies behind a pooler. Other
+// settings are sent at login, because they may be meant for the pooler itself.
 var perTransaction = []string{"search_path", "role", "lock_timeout", "statement_timeout", "idle_in_transaction_session_timeout", "synchronous_commit", "extra_float_digits", "bytea_output"}
 
 var (
@@ -27,7 +27,7 @@ var (
 	optionEscape = regexp.MustCompile(`(?s)\\(.)`)
 )
 
-// optionSetting returns the setting that a match of optionWord makes, if it makes one.
+// optionSetting returns the name and value in a match of optionWord. ok is false if the match is not a setting.
 func optionSetting(word []string) (name, value string, ok bool) {
 	name, value, ok = strings.Cut(optionEscape.ReplaceAllString(word[2], "$1"), "=")
 	if !ok || word[1] == "" {
@@ -61,8 +61,7 @@ func splitSettings(params map[string]string) (login, local map[string]string) {
 	return login, local
 }
 
-// setLocal returns a statement that makes settings for the rest of its transaction, or none if
-// there are no settings.
+// setLocal returns a statement that applies settings for the rest of its transaction, or none if settings is empty.
 func setLocal(settings map[string]string) []engine.Statement {
 	if len(settings) == 0 {
 		return nil
@@ -74,7 +73,8 @@ func setLocal(settings map[string]string) []engine.Statement {
 	return []engine.Statement{s}
 }
 
-// readSettings returns what a transaction that only reads has to begin with. For byIndex see enginectx.ByIndex.
+// readSettings returns the statements with which a read-only transaction must begin. There are none without a pooler.
+// For byIndex, see enginectx.ByIndex.
 func (e *Engine) readSettings(byIndex bool) []engine.Statement {
 	if !e.unprepared.Load() {
 		return nil
@@ -86,7 +86,8 @@ func (e *Engine) readSettings(byIndex bool) []engine.Statement {
 	return setLocal(settings)
 }
 
-// plannerOffPerTransaction returns those of plannerOff that each of Quorate's own transactions turns off, since a pooler shares the session.
+// plannerOffPerTransaction returns the settings in plannerOff that each of Quorate's own transactions must turn off,
+// because a pooler shares the session. It omits any that the connection string sets, and returns nil without a pooler.
 func (e *Engine) plannerOffPerTransaction() []string {
 	if !e.unprepared.Load() {
 		return nil
@@ -101,8 +102,9 @@ func (e *Engine) addPlannerSettings(settings map[string]string) {
 	}
 }
 
-// switchPlanner returns what comes before a call of an interactive transaction, in which Quorate's statements and the
-// application's take turns.
+// switchPlanner returns the statement that switches between the engine's planner settings and the server's, or none if
+// nothing must change. Behind a pooler, it precedes each call in an interactive transaction, where Quorate's statements
+// alternate with the application's.
 func (t *tx) switchPlanner(byIndex bool) []engine.Statement {
 	names := t.e.plannerOffPerTransaction()
 	if byIndex == t.byIndex || len(names) == 0 {
@@ -120,8 +122,8 @@ func (t *tx) switchPlanner(byIndex bool) []engine.Statement {
 	return []engine.Statement{{SQL: "SELECT " + strings.Join(calls, ",")}}
 }
 
-// writeSettings returns what a transaction that writes has to begin with. It waits lockMillis for a
-// lock ("0" is without limit), unless the connection string says otherwise.
+// writeSettings returns the statements with which a writing transaction must begin. They set lock_timeout to
+// lockMillis, where "0" means no limit, unless the connection string sets it.
 func (e *Engine) writeSettings(lockMillis string, byIndex bool) []engine.Statement {
 	given := e.pool.servers[0].local
 	settings := make(map[string]string)
@@ -135,7 +137,8 @@ func (e *Engine) writeSettings(lockMillis string, byIndex bool) []engine.Stateme
 	return setLocal(settings)
 }
 
-// addLoginSettings adds what a transaction that writes has to set behind a pooler, since the login could not.
+// addLoginSettings adds the settings that a writing transaction must apply behind a pooler, because the login could
+// not.
 func (e *Engine) addLoginSettings(settings map[string]string) {
 	if !e.unprepared.Load() {
 		return
@@ -146,8 +149,8 @@ func (e *Engine) addLoginSettings(settings map[string]string) {
 	settings["client_min_messages"] = "warning" // see conn.notice
 }
 
-// poolerRefusal recognises the failed logins that waiting does not cure. PgBouncer gives all its
-// errors one code, so only the text tells.
+// poolerRefusal reports whether a pooler has refused a login for a reason that waiting will not fix. It matches the
+// message, because PgBouncer gives all its errors the same code. reason may be nil even if final is true.
 func poolerRefusal(e *pgconn.PgError) (final bool, reason error) {
 	has := func(text string) bool { return e.Code == "08P01" && strings.Contains(e.Message, text) }
 	if has("authentication failed") {

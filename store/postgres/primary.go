@@ -11,8 +11,8 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// After a failover the old primary may come back, and take writes. A pool with connections to both would read from one
-// and write to the other. So it has one server at a time, and each login is compared with that:
+// After a failover, the old primary may come back and accept writes. A pool with connections to both servers would read
+// from one and write to the other. So the pool uses one server at a time, and compares each login with that server:
 //
 //	the login has reached                            the pool
 //	the same server                                  takes the connection
@@ -21,10 +21,11 @@ import (
 //	another cluster with another store               refuses it: see identity.go
 //	anything else: a restart, a copy, a subscriber   moves there, and lets the calls under way finish
 //
-// A process that knows only the old primary cannot tell. So it asks all hosts when it opens, and when a commit is not
-// confirmed, which is how an old primary with a synchronous standby shows.
+// A process that has only reached the old primary cannot detect the failover this way. So it asks all hosts when it
+// opens. It asks again when a commit is not confirmed, as happens on an old primary that had a synchronous standby.
 
-// lineage is where a running server stands among those that may have had the data. It is zero if the server does not tell.
+// lineage identifies a running server's position in the history of its cluster. It is zero if the server does not
+// reveal it.
 type lineage struct {
 	cluster  string // the same for a primary, its standbys and their backups
 	timeline uint64 // each promotion begins a higher one
@@ -35,21 +36,22 @@ func (l lineage) follows(other lineage) bool {
 	return l.cluster == other.cluster && l.timeline > other.timeline
 }
 
-// primary is a running server that the pool has, or had.
+// primary is a running server that the pool uses, or has used.
 type primary struct {
 	lineage
 	id           string    // see sqlDatabaseID
-	place        int       // in the pool's list
-	lastResponse time.Time // when it last answered; under the pool's lock
-	// isSuperseded tells that the pool has left it for a later timeline. It is under the pool's lock.
+	place        int       // the index in pool.servers
+	lastResponse time.Time // guarded by the pool's mutex
+	// isSuperseded is true if the pool has left this server for a later timeline. The pool's mutex guards it.
 	isSuperseded bool
 
-	left  context.Context // ends when the pool moves on
+	left  context.Context // ends when the pool moves to another server
 	leave context.CancelFunc
 }
 
-// isRestoredBy reports whether a server with an earlier timeline was put in the place of this one. An old primary has
-// been running all along, or comes back at its own address.
+// isRestoredBy reports whether c's server, which has an earlier timeline, is a restored backup that replaces p. A
+// restore has p's address, and started after p's last response. An old primary has either been running all along, or
+// comes back at its own address.
 func (p *primary) isRestoredBy(c *conn) bool {
 	return c.server.place == p.place && c.lineage.started.After(p.lastResponse)
 }
@@ -59,12 +61,12 @@ var (
 	errSuperseded = errors.New("another server has taken the place of this one")
 )
 
-// askLineage reads the timeline from the name of a WAL file, since the control file has it only after a checkpoint. It
-// uses no operator, which others could have planted.
+// askLineage reads the timeline from the name of the current WAL file, because the control file has it only after a
+// checkpoint. It uses no operator, because an untrusted role could have overridden one.
 var askLineage = engine.Statement{SQL: "SELECT " + sqlDatabaseID + ",pg_catalog.concat(system_identifier),pg_catalog.pg_walfile_name(pg_catalog.pg_current_wal_lsn())," +
 	"pg_catalog.date_part('epoch',pg_catalog.clock_timestamp()),pg_catalog.date_part('epoch',pg_catalog.pg_postmaster_start_time()) FROM pg_catalog.pg_control_system()"}
 
-// identify finds the lineage of a new connection's server. That takes a request only if the pool has another.
+// identify sets the lineage of a new connection. That takes a request, unless the pool already uses the same server.
 func (p *pool) identify(ctx context.Context, c *conn) error {
 	p.mu.Lock()
 	current := p.primary
@@ -95,13 +97,14 @@ func (p *pool) identify(ctx context.Context, c *conn) error {
 	now, _ := row[3].Float()
 	start, _ := row[4].Float()
 	if timeline, err := strconv.ParseUint(file[:min(8, len(file))], 16, 32); err == nil {
-		uptime := time.Duration((now - start) * float64(time.Second)) // so no two clocks are compared
+		uptime := time.Duration((now - start) * float64(time.Second)) // this avoids comparing two machines' clocks
 		c.lineage = lineage{cluster: cluster, timeline: timeline, started: time.Now().Add(-uptime)}
 	}
 	return nil
 }
 
-// admit makes the server of a new connection the pool's, or discards the connection.
+// admit accepts a new connection, and moves the pool to its server if that is a different one. If the server is an old
+// primary, admit discards the connection and returns a failure.
 func (p *pool) admit(c *conn) *failure {
 	p.mu.Lock()
 	before := p.primary
@@ -125,7 +128,7 @@ func (p *pool) admit(c *conn) *failure {
 	return nil
 }
 
-// logRefusal tells once for each server why it is not used.
+// logRefusal logs why c's server is not used, unless the previous refusal concerned the same server.
 func (p *pool) logRefusal(c *conn, why error) {
 	p.mu.Lock()
 	isNews := p.lastRefusedID != c.serverID
@@ -136,7 +139,7 @@ func (p *pool) logRefusal(c *conn, why error) {
 	}
 }
 
-// moveTo leaves the pool's server for that of c. The caller holds mu.
+// moveTo makes c's server the pool's primary, and closes the idle connections to the previous one. The caller holds mu.
 func (p *pool) moveTo(c *conn) {
 	before := p.primary
 	p.primary = &primary{lineage: c.lineage, id: c.serverID, place: c.server.place, lastResponse: time.Now()}
@@ -153,7 +156,7 @@ func (p *pool) moveTo(c *conn) {
 	}
 }
 
-// severIfSuperseded ends a call on an old primary, where a commit may wait for ever. The caller holds the pool's lock.
+// severIfSuperseded ends a call on an old primary, where a commit may wait forever. The caller holds the pool's mutex.
 func (c *conn) severIfSuperseded() {
 	if c.primary.isSuperseded {
 		c.in.sever(errSuperseded)
@@ -174,10 +177,10 @@ func (p *pool) logMove(before lineage, c *conn) {
 	}
 }
 
-// openingSurvey is how long a host that does not answer holds up the opening of an engine.
+// primarySearchTimeout is how long an unresponsive host may delay the opening of an engine.
 const primarySearchTimeout = time.Second
 
-// survey asks the other hosts whether one has a later timeline, and moves there if so.
+// findNewerPrimary asks the other hosts whether one has a later timeline, and moves the pool there if so.
 func (p *pool) findNewerPrimary(ctx context.Context) {
 	p.mu.Lock()
 	current := p.primary
@@ -210,8 +213,8 @@ func (p *pool) moveIfLater(ctx context.Context, s *server, current lineage) {
 	p.discard(c)
 }
 
-// surveySoon starts a survey unless one is under way. Calls do not wait for it: the other hosts may well be
-// unreachable, since that too leaves commits unconfirmed.
+// findNewerPrimarySoon starts findNewerPrimary in the background, unless it is already running. Calls do not wait for
+// it, because the other hosts may well be unreachable. That is another cause of unconfirmed commits.
 func (p *pool) findNewerPrimarySoon() {
 	if p.findingPrimary.Swap(true) {
 		return

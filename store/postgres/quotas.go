@@ -44,7 +44,7 @@ type quotas struct {
 
 	refused *heldup.RefusalLimit
 
-	lastHeldUp atomic.Pointer[time.Time] // when a first try last used up its whole allowance
+	lastHeldUp atomic.Pointer[time.Time] // when a first attempt last used up its whole allowance
 
 	unbatchedWarning sync.Once // for the warning that commits share no batch
 }
@@ -55,8 +55,7 @@ func newQuotas(maxConns int) *quotas {
 		polling:   quota{free: 1, mode: hasQuota},
 		long:      quota{free: max(1, maxConns/4), mode: hasQuota},
 		txs:       quota{free: maxConns - maxConns/4},
-		// These two are used under normal load, so their calls also count towards the process's share of the server's
-		// connections: see share.go.
+		// These two are used under normal load, so their calls also need a permit from the concurrencyLimit.
 		unbatched:       quota{free: max(1, min(4, maxConns/4))},
 		ownTransactions: quota{free: max(1, maxConns/2)},
 
@@ -73,7 +72,7 @@ type allowance struct {
 
 var (
 	firstTry = allowance{application: 300 * time.Millisecond}
-	// Blocked writes tend to come in bursts. After one, first tries get less time for shortFirstTryPeriod.
+	// Blocked writes tend to come in bursts. After one, first attempts get less time for shortFirstTryPeriod.
 	shortFirstTry = allowance{lock: 10 * time.Millisecond, application: 100 * time.Millisecond}
 	searching     = allowance{lock: time.Millisecond, application: 100 * time.Millisecond}
 	polling       = allowance{lock: 10 * time.Millisecond, application: 100 * time.Millisecond}
@@ -118,7 +117,7 @@ func (e *Engine) admit(ctx context.Context, s heldup.Stage) (*quota, allowance, 
 	return in, a, nil
 }
 
-// awaitTurn enters a quota in order of arrival. A timeout matches ErrUnavailable, because the request may succeed
+// enterInOrder enters a quota in order of arrival. A timeout matches ErrUnavailable, because the request may succeed
 // later.
 func (e *Engine) enterInOrder(ctx context.Context, q *quota) *failure {
 	f := e.enter(ctx, q, 0)
@@ -128,8 +127,8 @@ func (e *Engine) enterInOrder(ctx context.Context, q *quota) *failure {
 	return f
 }
 
-// currentAllowance shortens the allowance of a first try if another was held up recently. Call it once the request
-// has its connection, since that may take a while.
+// currentAllowance shortens the allowance of a first attempt if another was held up recently. Call it once the request
+// has its connection, since getting one may take a while.
 func (q *quotas) currentAllowance(a allowance) allowance {
 	if at := q.lastHeldUp.Load(); a == firstTry && at != nil && time.Since(*at) < shortFirstTryPeriod {
 		return shortFirstTry
@@ -147,7 +146,7 @@ type quota struct {
 
 	mu     sync.Mutex
 	free   int
-	queues [priorityLevels]list.List // of chan struct{}, closed to let a call in
+	queues [priorityLevels]list.List // a chan struct{} for each waiting call, which is closed to admit it
 }
 
 func (q *quota) tryEnter() bool {

@@ -7,23 +7,25 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// The application's statements may change the session, and the engine's own statements depend on it. So if they end
-// with a real COMMIT, a second transaction resets the session. That one is chained to the first. If it fails, the
-// connection is closed within a transaction, so a pooler ends the session instead of lending it to another client.
+// The application's statements may change the session, on which the engine's own statements depend. If they end with a
+// real COMMIT, a second transaction therefore resets the session. It is chained to the first. If the reset fails, the
+// connection is closed inside a transaction, so a pooler ends the session instead of lending it to another client.
 //
-// The session's own settings, such as its role, are noted before the application's statements, and made again in the
-// reset. The setting quorate.kept carries them, so that both transactions fit into one round trip. If the application
-// wipes that setting, the reset fails. If the reset itself must wipe it first, the client carries the settings, which
-// takes a second round trip. Two Sync messages are never sent at once: PgBouncer may then give one client another's reply.
+// The session's own settings, such as its role, are saved before the application's statements, and restored by the
+// reset. They are saved in the setting quorate.kept, so that both transactions fit into one round trip. If the
+// application clears that setting, the reset fails. If the reset's own RESET ALL must clear it first, the client holds
+// the values instead, which takes a second round trip. Two Sync messages are never sent at once, because PgBouncer may
+// then give one client another client's reply.
 
 var commitAndChain = boundary("COMMIT AND CHAIN")
 
-// commitAndReset commits statements, and then resets the session. The commit stands whatever becomes of the reset.
+// commitAndReset commits the statements in list, and then resets the session. If the reset fails, the commit remains
+// valid and the connection is retired.
 func (e *Engine) commitAndReset(c *conn, list framed, iso *isolation) ([]engine.Result, *failure) {
 	kept, _ := iso.keptSettings()
 	noteKept := boundary("SELECT pg_catalog.set_config('quorate.kept'," + kept + "::text,false)")
 	runAndReset := func(c *conn, setup, stmts []engine.Statement) ([]engine.Result, *failure) {
-		// The wake-ups follow the reset. In the chained transaction, their failure would undo it.
+		// The wake-ups follow the reset. Inside the chained transaction, their failure would roll the reset back.
 		split := splitWakeUps(stmts)
 		var after []engine.Statement
 		if !iso.wipesKeptSettings() {
@@ -45,18 +47,20 @@ func (e *Engine) commitAndReset(c *conn, list framed, iso *isolation) ([]engine.
 	return list.unframe(e.runConfirmedBy(runAndReset, c, list.first, list.stmts))
 }
 
-// wipesKeptSettings reports whether the reset's RESET ALL wipes settings that must be made again. It leaves the identity alone.
+// wipesKeptSettings reports whether the reset runs a RESET ALL that clears settings which must be restored. RESET ALL
+// does not affect identitySettings.
 func (iso *isolation) wipesKeptSettings() bool {
 	return iso.mayReset && !slices.Equal(iso.session.kept, identitySettings)
 }
 
-// restoreKept returns the statement that makes the session's own settings again. source is an expression for their values.
+// restoreKept returns the statement that restores the session's own settings. source is an SQL expression for the array
+// of their saved values.
 func (iso *isolation) restoreKept(source string, args ...engine.Value) engine.Statement {
 	_, steps := iso.keptSettings()
 	return boundary("SELECT ARRAY["+strings.Join(steps, ",")+"]::text FROM CAST("+source+" AS text[]) kept", args...)
 }
 
-// resetSession returns the statements of the chained transaction.
+// resetSession returns the statements of the chained transaction, including its COMMIT. restore comes from restoreKept.
 func (iso *isolation) resetSession(restore engine.Statement) []engine.Statement {
 	stmts := []engine.Statement{closeCursors}
 	if !iso.session.hasTemporary {

@@ -9,21 +9,20 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// text is a statement's text, taken apart at its parameters.
+// text is a statement's SQL, split at its parameters.
 type text struct {
 	sql           string
-	parts         []string // what stands between the parameters, one more than there are
-	params        []int    // the argument of each parameter, from 0
-	count         int      // arguments
-	isPreparable  bool     // a statement that the server can prepare before those in front of it have run
-	isPlainSelect bool     // a SELECT that neither locks rows nor makes a table
-	controlsTx    bool     // begins or ends a transaction
+	parts         []string // the SQL around the parameters; one longer than params
+	params        []int    // the index of each parameter's argument
+	count         int      // the number of arguments
+	isPreparable  bool     // an ordinary statement, which can be prepared before the earlier ones have run
+	isPlainSelect bool     // a SELECT that neither locks rows nor creates a table
+	controlsTx    bool     // the statement begins or ends a transaction or savepoint
 
-	counted atomic.Pointer[text] // see counting
+	counted atomic.Pointer[text] // the cached result of counting
 }
 
-// parse finds the parameters of a statement: ? and ?1 outside of literals, quoted
-// names and comments.
+// parse classifies a statement, and finds its parameters: ? and ?1 outside of literals, quoted names and comments.
 func parse(sql string) *text {
 	t := &text{sql: sql}
 	from := 0
@@ -35,7 +34,7 @@ func parse(sql string) *text {
 		if digits := sql[l.Start+1 : l.End]; digits != "" {
 			v, err := strconv.Atoi(digits)
 			if err != nil || v < 1 || v > maxParams {
-				continue // the server says what is wrong with it
+				continue // the server will report the error
 			}
 			n = v - 1
 		}
@@ -58,7 +57,7 @@ func parse(sql string) *text {
 	return t
 }
 
-// apart keeps the next part from running into the parameters around it: LIMIT$1 would be one name.
+// padPart adds spaces where the next part would merge with a neighbouring parameter. LIMIT$1 would be one name.
 func (t *text) padPart(part string, beforeParam bool) string {
 	if len(t.parts) > 0 && part != "" && sqllex.Joins(part[0]) {
 		part = " " + part
@@ -69,12 +68,11 @@ func (t *text) padPart(part string, beforeParam bool) string {
 	return part
 }
 
-// sqlNow is the present in microseconds by the server's clock: when the
-// transaction began, the same for all its statements.
+// sqlNow begins the expression for [engine.Now], which render completes with the offset and a parenthesis. The time is
+// the start of the transaction in microseconds, by the server's clock, so it is the same for all its statements.
 const sqlNow = `((extract(epoch from transaction_timestamp())*1000000)::bigint+`
 
-// render returns the text with PostgreSQL's parameters, for arguments of these
-// kinds.
+// render returns the SQL with PostgreSQL's $n parameters. It wraps those whose argument is an [engine.Now] in sqlNow.
 func (t *text) render(args []engine.Value) string {
 	var b strings.Builder
 	n := 0

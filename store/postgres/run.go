@@ -16,22 +16,22 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// job is a list of statements on its way to the server.
+// job is a list of statements that are sent in one round trip.
 type job struct {
 	stmts []engine.Statement
-	texts []*text
-	// lost is what became of the statements if the connection breaks after they
-	// were sent.
+	texts []*text // the parsed SQL of each statement
+	// outcomeIfLost is the outcome to report if the connection breaks after the statements were sent.
 	outcomeIfLost engine.Outcome
-	// commits says that a COMMIT ends the transaction, not the end of the message.
+	// commits is true if a COMMIT statement ends the transaction. Otherwise the final Sync message ends it, unless a
+	// BEGIN has opened it.
 	commits bool
 	// afterCommit is how many statements follow that COMMIT. Their results and errors are discarded: see wakeup.go.
 	afterCommit int
-	// unprepared sends texts instead of names.
+	// unprepared is true if all statements are sent as text, without prepared statements.
 	unprepared bool
 }
 
-// newJob looks at statements before anything is sent.
+// newJob parses stmts and validates their arguments, so that an invalid statement fails before anything is sent.
 func (e *Engine) newJob(stmts []engine.Statement, lost engine.Outcome) (*job, *failure) {
 	j := &job{stmts: stmts, texts: make([]*text, len(stmts)), outcomeIfLost: lost, unprepared: e.unprepared.Load()}
 	for i := range stmts {
@@ -55,13 +55,14 @@ func (e *Engine) newJob(stmts []engine.Statement, lost engine.Outcome) (*job, *f
 			t = t.counting()
 		}
 		j.texts[i] = t
-		// A statement on a table that one before it makes cannot be prepared.
+		// After a statement such as CREATE TABLE, the later ones may need its table, so they cannot be prepared in
+		// advance.
 		j.unprepared = j.unprepared || !t.isPreparable && stmts[i].Name != nameBoundary
 	}
 	return j, nil
 }
 
-// last is how many answers there are before the transaction ends.
+// last returns the number of statements that the server answers before the transaction ends.
 func (j *job) last() int {
 	if j.commits {
 		return len(j.stmts) - j.afterCommit - 1
@@ -69,12 +70,13 @@ func (j *job) last() int {
 	return len(j.stmts)
 }
 
-// unfit builds the failure of a statement that cannot be sent.
+// invalidStatement returns the failure of a statement that the engine refuses to send.
 func invalidStatement(index int, err error) *failure {
 	return &failure{outcome: engine.NotApplied, err: &engine.StatementError{Index: index, Message: err.Error()}}
 }
 
-// runAfter runs stmts behind the engine's own setup, and returns the results of both.
+// runAfter runs the engine's setup statements and then stmts, and returns the results of both. The index in a failure
+// refers to stmts. lost is the outcome to report if the connection breaks.
 func (e *Engine) runAfter(c *conn, setup, stmts []engine.Statement, lost engine.Outcome) (results []engine.Result, f *failure) {
 	list := stmts
 	if len(setup) > 0 {
@@ -87,7 +89,8 @@ func (e *Engine) runAfter(c *conn, setup, stmts []engine.Statement, lost engine.
 	return results, adjustStatementIndex(f, len(setup), len(stmts))
 }
 
-// inquire returns the values of a query that the engine can do without, or none if the server refuses it.
+// queryOptional returns the values of a query that the engine can do without. If the server refuses the query, it
+// returns neither values nor a failure. It fails only if the connection is unusable or was interrupted.
 func (e *Engine) queryOptional(c *conn, query engine.Statement) ([]engine.Value, *failure) {
 	results, f := e.queryAllOptional(c, []engine.Statement{query})
 	if len(results) == 0 {
@@ -96,7 +99,7 @@ func (e *Engine) queryOptional(c *conn, query engine.Statement) ([]engine.Value,
 	return results[0].Values, nil
 }
 
-// inquireAll is inquire for several queries. It returns a result for each, or none.
+// queryAllOptional is queryOptional for several queries. It returns a result for each, or none at all.
 func (e *Engine) queryAllOptional(c *conn, queries []engine.Statement) ([]engine.Result, *failure) {
 	setup := e.readSettings(true)
 	results, f := e.runAfter(c, setup, queries, engine.NotApplied)
@@ -109,16 +112,15 @@ func (e *Engine) queryAllOptional(c *conn, queries []engine.Statement) ([]engine
 	return nil, nil
 }
 
-// safely runs body, and survives a panic in it.
+// safely runs body, and turns a panic into a failure.
 func (c *conn) safely(body func(*conn) *failure) (f *failure) {
 	c.outcomeIfLost = engine.NotApplied
 	defer c.recover(func(err error) { f = &failure{outcome: c.outcomeIfLost, reason: engine.ErrProtocol, err: err} })
 	return body(c)
 }
 
-// run sends the statements in one round trip, as one transaction if none is
-// open, and returns a result for each. Those whose text is new to the connection
-// are prepared first, in a round trip of their own.
+// run sends the job's statements in one round trip, and returns a result for each. They form one transaction, unless
+// one is already open. Preparing new statements and asking for parameter types take extra round trips beforehand.
 func (c *conn) run(j *job) (_ []engine.Result, f *failure) {
 	if c.isTraced() {
 		end := c.trace(j)
@@ -135,9 +137,8 @@ func (c *conn) run(j *job) (_ []engine.Result, f *failure) {
 		return nil, f
 	}
 	p := c.pg.StartPipeline(context.Background())
-	// The last message ends the transaction. If it could not be written in full
-	// there is nothing to end: the server undoes what it has done. A COMMIT stands
-	// before it, and may have arrived.
+	// Without a COMMIT, the final Sync message ends the transaction. If the write fails, the Sync has not arrived, and
+	// the server rolls back. A COMMIT precedes the Sync, so it may have arrived although the write failed.
 	c.unconfirmed = false
 	if err := c.send(p, j, plans, types); err != nil {
 		_ = p.Close()
@@ -160,7 +161,7 @@ func (c *conn) run(j *job) (_ []engine.Result, f *failure) {
 	return results, nil
 }
 
-// receive reads the results, up to the word that the transaction has ended.
+// receive reads the job's results, up to the reply that confirms the end of the transaction.
 func (c *conn) receive(p *pgconn.Pipeline, j *job, plans []*prepared) ([]engine.Result, *failure) {
 	results := make([]engine.Result, len(j.stmts)-j.afterCommit)
 	for i := range results {
@@ -176,7 +177,7 @@ func (c *conn) receive(p *pgconn.Pipeline, j *job, plans []*prepared) ([]engine.
 			}
 			err = c.readRows(rows, columns, &results[i])
 			if n := j.stmts[i].Expect; n > 0 {
-				results[i].RowsAffected = int64(n) // or it would have failed
+				results[i].RowsAffected = int64(n) // with any other count, it would have failed
 			}
 		}
 		if err != nil {
@@ -203,13 +204,13 @@ func (c *conn) receive(p *pgconn.Pipeline, j *job, plans []*prepared) ([]engine.
 		return results, nil
 	}
 	got, err := p.GetResults()
-	if err != nil && j.commits { // the COMMIT has been answered, so this cannot say that it was undone
+	if err != nil && j.commits { // COMMIT has succeeded, so this error cannot mean a rollback
 		return nil, c.broken(j.outcomeIfLost, err)
 	}
 	if err != nil {
 		f := c.failed(len(j.stmts), j.last(), j.outcomeIfLost, err)
 		if refused, ok := errors.AsType[*engine.StatementError](f.err); ok {
-			refused.Index-- // a constraint that was deferred to the end: there is no statement of that number
+			refused.Index-- // a deferred constraint failed at the end: blame the last statement
 		}
 		return nil, f
 	}
@@ -219,15 +220,15 @@ func (c *conn) receive(p *pgconn.Pipeline, j *job, plans []*prepared) ([]engine.
 	return results, nil
 }
 
-// unexpected says what the protocol does not allow.
+// unexpected returns the error for a reply that violates the protocol.
 func unexpected(format string, args ...any) error {
 	return fmt.Errorf("%w: %s", engine.ErrProtocol, fmt.Sprintf(format, args...))
 }
 
-// valueSize is what a value takes in memory, beside its text.
+// valueSize is the number of bytes that a value takes in memory, not counting its text.
 const valueSize = 32
 
-// take reads the rows of one statement.
+// readRows reads the rows of one statement into res. If columns is nil, their names come from the reply.
 func (c *conn) readRows(rows *pgconn.ResultReader, columns []string, res *engine.Result) error {
 	fields := rows.FieldDescriptions()
 	if columns == nil {
@@ -242,13 +243,13 @@ func (c *conn) readRows(rows *pgconn.ResultReader, columns []string, res *engine
 			bad = cmp.Or(bad, unexpected("a row of %d values for %d columns", len(values), len(columns)))
 		}
 		if bad != nil {
-			continue // up to the end, which says what became of the transaction
+			continue // read on to the end, which shows the transaction's outcome
 		}
 		c.in.charge(len(values) * valueSize)
 		for k, raw := range values {
 			v, err := decode(&fields[k], raw)
 			if err != nil {
-				bad = unexpected("column %d holds no value of type %d", k, fields[k].DataTypeOID) // err quotes it, however long it is
+				bad = unexpected("column %d holds no value of type %d", k, fields[k].DataTypeOID) // err would quote the whole value
 				break
 			}
 			c.rows.Add(v)
@@ -267,14 +268,12 @@ func (c *conn) readRows(rows *pgconn.ResultReader, columns []string, res *engine
 	return nil
 }
 
-// failed builds the failure of a list that was sent, of which the first index
-// statements were answered; after the last answer the transaction ends.
+// failed returns the failure of a job that was sent, and whose first index statements were answered. The transaction
+// ends after last answers. lost is the outcome to report if the error does not show a rollback.
 //
-// The server ends the transaction after the last of them. So an error of a
-// statement, and one of the end itself, say that it was undone; but a session
-// that is ended by force after the last one may have done its work. A pooler that has
-// lost the server sends an error of its own in place of any answer, which says nothing
-// about the transaction.
+// An ordinary error, from a statement or from the commit, means that the transaction was rolled back. So does a
+// termination of the session before the last answer. After that answer, a terminated session may have committed. A
+// pooler that has lost the server sends its own error in place of any answer, which says nothing about the transaction.
 func (c *conn) failed(index, last int, lost engine.Outcome, err error) *failure {
 	var pg *pgconn.PgError
 	if !errors.As(err, &pg) {
@@ -285,18 +284,23 @@ func (c *conn) failed(index, last int, lost engine.Outcome, err error) *failure 
 	switch {
 	case severity != "FATAL" && severity != "PANIC" && !strings.HasPrefix(pg.Code, "08"):
 		return f
-	case pg.Code == "57P01" && index < last: // the server itself was told to end the session
+	case pg.Code == "57P01" && index < last: // the server itself has terminated the session
 		return c.broken(engine.NotApplied, f.err)
 	}
 	return c.broken(lost, errors.New(c.scrub.Text(message(pg))))
 }
 
-// sessionCodes usually tell of a refused login, or of a pooler's other session. From within a function they can mean neither.
+// sessionCodes usually mean that a login was refused, or that a pooler has switched sessions. They mean neither if a
+// function raises them.
 var sessionCodes = []string{"26000", "28000", "28P01", "3D000", "42P05"}
 
-// ownTrouble returns a failure if a statement of the application has met what otherwise says that the
-// server cannot be used: it is out of memory or temporary space, say, or cannot reach a foreign server.
-// That holds up this statement alone. A pooler's errors name no routine.
+// applicationFailure returns the failure for an error that affects only the application's statement, or nil for other
+// errors.
+//
+// Some errors normally mean that the server is unavailable, so the engine would retry. Examples are a lack of memory or
+// temporary space, and an unreachable foreign server. If the application's own statement causes such an error, the
+// server is still usable, and the engine must not retry. An error without a Routine comes from a pooler, and is never
+// the statement's fault.
 func (c *conn) applicationFailure(index int, st *engine.Statement, err error) *failure {
 	pg, ok := errors.AsType[*pgconn.PgError](err)
 	isServersError := ok && pg.SeverityUnlocalized == "ERROR" && pg.Routine != ""
@@ -304,7 +308,7 @@ func (c *conn) applicationFailure(index int, st *engine.Statement, err error) *f
 		return nil
 	}
 	f := refused(c.scrub, index, pg)
-	// The engine's writes came before it, so the application has made the transaction read-only.
+	// The engine's writes succeeded earlier in this transaction, so the application must have made it read-only.
 	isMadeReadOnly := pg.Code == "25006"
 	isFromFunction := pg.Where != ""
 	if isMadeReadOnly || isFromFunction && slices.Contains(sessionCodes, pg.Code) {
@@ -317,7 +321,7 @@ func (c *conn) applicationFailure(index int, st *engine.Statement, err error) *f
 	return f
 }
 
-// broken builds the failure of a connection that is of no more use.
+// broken retires c, and returns the failure for the error that has made it unusable.
 func (c *conn) broken(outcome engine.Outcome, err error) *failure {
 	c.retired = true
 	f := &failure{outcome: outcome, reason: reasonOf(err), err: fmt.Errorf("%w: %w", errLost, c.scrub.Error(err))}
@@ -327,12 +331,14 @@ func (c *conn) broken(outcome engine.Outcome, err error) *failure {
 	return f
 }
 
-// worthPreparing leaves out the statements of commits, whose tables may depend on those before them.
+// worthPreparing reports whether st should be prepared. The application's statements in commits are not, because their
+// tables may depend on earlier statements. Nor are large statements, or those for which takesColumnTypes is true.
 func worthPreparing(st *engine.Statement) bool {
 	return st.Name != appsql.Name && width(st) <= maxPreparedParams && !takesColumnTypes(st)
 }
 
-// prepare finds, or makes, the prepared statement of each of the job's.
+// prepare sets plans[i] to the prepared statement for j.stmts[i], if that is worth preparing. It prepares the missing
+// and expired ones in one round trip.
 func (c *conn) prepare(j *job, plans []*prepared) *failure {
 	var missing []int
 	now := time.Now()
@@ -402,14 +408,15 @@ func (c *conn) prepare(j *job, plans []*prepared) *failure {
 	}
 	for i := range j.stmts {
 		if plans[i] == nil && worthPreparing(&j.stmts[i]) {
-			// What does not fit although it was just made is sent as text.
+			// If the new prepared statement does not fit the arguments either, the statement is sent as text.
 			plans[i] = c.statements.find(j.texts[i].sql, &j.stmts[i])
 		}
 	}
 	return nil
 }
 
-// sendSettings sends the job's settings of these names ahead of statements that are to be prepared, and counts them.
+// sendSettings queues those statements of the job that have one of the names, and returns their number. They make
+// settings that must also apply while other statements are prepared or described.
 func (c *conn) sendSettings(p *pgconn.Pipeline, j *job, names ...string) (sent int) {
 	for i := range j.stmts {
 		st, a := &j.stmts[i], &c.args
@@ -422,6 +429,7 @@ func (c *conn) sendSettings(p *pgconn.Pipeline, j *job, names ...string) (sent i
 	return sent
 }
 
+// skipResults reads and discards the next n results.
 func (c *conn) skipResults(p *pgconn.Pipeline, n int) *failure {
 	for range n {
 		got, err := p.GetResults()
@@ -435,7 +443,7 @@ func (c *conn) skipResults(p *pgconn.Pipeline, n int) *failure {
 	return nil
 }
 
-// among reports whether one of the statements has the text and the types of st.
+// containsEquivalent reports whether a statement at one of the indexes has the same SQL and parameter types as st.
 func containsEquivalent(stmts []engine.Statement, index []int, st *engine.Statement) bool {
 	for _, i := range index {
 		if o := &stmts[i]; o.SQL == st.SQL && sameTypes(o, st) {
@@ -445,6 +453,8 @@ func containsEquivalent(stmts []engine.Statement, index []int, st *engine.Statem
 	return false
 }
 
+// sameTypes reports whether b's arguments fit a statement that was prepared for a's. An untyped argument of b fits any
+// type.
 func sameTypes(a, b *engine.Statement) bool {
 	if paramCount(a) != paramCount(b) {
 		return false

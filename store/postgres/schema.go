@@ -12,13 +12,13 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// A search_path only says where to look. The server passes over a schema that is missing, and the store adopts tables
-// anywhere on the path. [WithSchema] says where the tables are, so each login checks that the path leads there.
+// A search_path only says where to search. The server skips a missing schema, and the store adopts tables anywhere on
+// the path. [WithSchema] says where the tables must be, so each login checks that the path leads there.
 
-// maxSchemaName is the length beyond which the server cuts a name.
+// maxSchemaName is the length beyond which the server truncates a name.
 const maxSchemaName = 63
 
-// putSchemaFirst changes the parameters of a login.
+// putSchemaFirst puts the schema of [WithSchema], if any, first on the search_path in a login's parameters.
 func (o *options) putSchemaFirst(params map[string]string) {
 	if o.schema == "" {
 		return
@@ -28,8 +28,8 @@ func (o *options) putSchemaFirst(params map[string]string) {
 	params["search_path"] = pgx.Identifier{o.schema}.Sanitize() + "," + cmp.Or(given["search_path"], `"$user",public`)
 }
 
-// keepSchemaFirst follows a hook of the application, which may have set another path. It uses no operator, which others
-// could have planted.
+// keepSchemaFirst puts the schema first again after a hook of the application, which may have set another path. It uses
+// no operator, because an untrusted role could have overridden one.
 func (o *options) keepSchemaFirst(ctx context.Context, c *conn) error {
 	if o.schema == "" {
 		return nil
@@ -38,11 +38,12 @@ func (o *options) keepSchemaFirst(ctx context.Context, c *conn) error {
 	return c.pg.ExecParams(ctx, prepend, [][]byte{[]byte(o.schema)}, nil, nil, nil).Read().Err
 }
 
-// askSchemas returns the first schema of the path, and that in which the path finds the inbox, if it does.
+// askSchemas returns the first schema of the path, and the schema in which the path finds the inbox, or NULL.
 var askSchemas = engine.Statement{SQL: "SELECT pg_catalog.concat(pg_catalog.current_schema())," +
 	"(pg_catalog.pg_identify_object_as_address('pg_catalog.pg_class'::pg_catalog.regclass,pg_catalog.to_regclass('quorate_inbox'),0)).object_names[1]"}
 
-// judgeSchemas takes the result of askSchemas.
+// checkSchemas returns an error unless the result of askSchemas shows that the path leads to the schema of
+// [WithSchema].
 func (o *options) checkSchemas(found engine.Result) error {
 	row := found.Fields(0, 2)
 	first, _ := row[0].Text()

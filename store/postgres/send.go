@@ -11,14 +11,14 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// A batch may have megabytes. So that no buffer has to hold all of it, its messages are written in pieces. Nothing waits
-// for an answer in between, so that adds no round trip. The connections share the buffers, because few of them write
-// at the same time.
+// A batch may be megabytes long. Its messages are written in pieces, so that no buffer has to hold all of it. That adds
+// no round trip, because nothing waits for a reply between the pieces. The connections share the buffers, because few
+// of them write at the same time.
 
 const (
 	// pieceBytes is the size at which a piece ends. A statement is never divided.
 	pieceBytes = 128 << 10
-	// maxKeptBuffer bounds the buffers that are used again.
+	// maxKeptBuffer is the capacity of the largest buffer that is reused.
 	maxKeptBuffer = 6 << 20
 )
 
@@ -30,16 +30,16 @@ type sendMemory struct {
 
 var sendMemoryPool = sync.Pool{New: func() any { return new(sendMemory) }}
 
-// sendBuffer is a message without bytes that replaces the driver's send buffer, since the driver drops
-// a large one after each write.
+// sendBuffer is a pseudo-message that adds no bytes. Sending it makes the driver use it as its send buffer. The driver
+// drops a large buffer after each write, and would otherwise allocate a new one each time.
 type sendBuffer []byte
 
 func (sendBuffer) Frontend()                           {}
 func (sendBuffer) Decode([]byte) error                 { return errors.ErrUnsupported }
 func (b sendBuffer) Encode(dst []byte) ([]byte, error) { return append(b[:0], dst...), nil }
 
-// send writes the messages of a job, and a Sync after them. plans are its prepared statements, and types are the
-// parameters that the server has described.
+// send writes the messages of a job, followed by a Sync. plans has the prepared statement for each of the job's
+// statements, or nil. types is the result of describe.
 func (c *conn) send(p *pgconn.Pipeline, j *job, plans []*prepared, types map[string][]parameter) error {
 	m := sendMemoryPool.Get().(*sendMemory)
 	var last unnamed
@@ -67,7 +67,7 @@ func (c *conn) send(p *pgconn.Pipeline, j *job, plans []*prepared, types map[str
 		}
 		c.outcomeIfLost = j.outcomeIfLost
 		if err := p.Flush(); err != nil {
-			return err // The driver may still use the buffer to say goodbye, so m is not shared again.
+			return err // The driver may still write Terminate from the buffer, so m is not reused.
 		}
 		if from = to; from == len(j.stmts) {
 			break
@@ -80,7 +80,7 @@ func (c *conn) send(p *pgconn.Pipeline, j *job, plans []*prepared, types map[str
 	return nil
 }
 
-// piece returns the end of the piece that begins with the statement at from, and estimates its bytes.
+// piece returns the end index of the piece that begins with the statement at from, and its estimated size in bytes.
 func (j *job) piece(from int) (to, size int) {
 	for to = from; to < len(j.stmts) && size < pieceBytes; to++ {
 		size += encodedSize(&j.stmts[to])
@@ -91,13 +91,13 @@ func (j *job) piece(from int) (to, size int) {
 	return to, size
 }
 
-// unnamed is the statement that was last sent as a text. The server keeps it until the next one.
+// unnamed is the statement that was last sent as text. The server keeps it prepared until the next such statement.
 type unnamed struct {
 	st    *engine.Statement
 	types []uint32
 }
 
-// serves reports whether st can run without being parsed again. The commits of a batch often have the same
+// matches reports whether st can reuse u without being parsed again. The commits of a batch often have the same
 // statement, and its tables cannot change while the transaction has them locked.
 func (u *unnamed) matches(st *engine.Statement, types []uint32) bool {
 	if u.st == nil {

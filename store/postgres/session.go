@@ -15,12 +15,11 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// minVersion is the oldest server that is not refused.
+// minVersion is the oldest supported major version of PostgreSQL.
 const minVersion = 14
 
-// connect opens a connection to this host. It turns every failure, also a panic of the
-// driver, into an error. The pool discards a connection that is of no use, which the driver may
-// still be closing.
+// connect opens a connection to this host, and checks it. It turns a panic of the driver into an error. A connection
+// that fails a check is discarded through the pool, so that Close waits for the driver's cleanup.
 func (s *server) connect(ctx context.Context, pooled bool, p *pool) (_ *conn, err error) {
 	o := p.e.opts
 	ctx, cancel := context.WithTimeout(ctx, s.cfg.ConnectTimeout)
@@ -45,7 +44,7 @@ func (s *server) connect(ctx context.Context, pooled bool, p *pool) (_ *conn, er
 			c.in.remaining.Store(maxHandshake)
 			return c.in, nil
 		}
-		// It is for a request to cancel, which the driver also sends by itself.
+		// After the login, a dial is for a cancel request, which the driver may also send by itself.
 		if !ready {
 			return nil, errLost
 		}
@@ -53,7 +52,7 @@ func (s *server) connect(ctx context.Context, pooled bool, p *pool) (_ *conn, er
 	}
 	if err = c.logIn(ctx, cfg); err != nil {
 		if refused, ok := errors.AsType[*pgconn.ConnectError](err); ok {
-			err = refused.Unwrap() // the rest of it is the configuration, with the password
+			err = refused.Unwrap() // the wrapper holds the configuration, including the password
 		}
 		return nil, err
 	}
@@ -69,7 +68,7 @@ func (s *server) connect(ctx context.Context, pooled bool, p *pool) (_ *conn, er
 	return c, nil
 }
 
-// dialToCancel opens the connection for a request to cancel, and limits how long it lasts. The driver's own limit is
+// dialToCancel opens the connection for a cancel request, and closes it after cleanupTimeout. The driver's own limit is
 // 15 seconds, which Close would have to wait for.
 func (c *conn) dialToCancel(dial pgconn.DialFunc, network, address string) (net.Conn, error) {
 	ctx, cancel := context.WithTimeout(c.givenUp, cleanupTimeout)
@@ -85,8 +84,8 @@ func (c *conn) dialToCancel(dial pgconn.DialFunc, network, address string) (net.
 	return nc, nil
 }
 
-// setUp makes a new connection ready. The application's hook comes first, so that the checks see the search
-// path and the role that it has set.
+// setUp runs the application's hooks and the engine's checks on a new connection. The hooks come first, so that the
+// checks see the search path and role that they have set.
 func (s *server) setUp(ctx context.Context, c *conn, pooled bool, o *options) error {
 	changed, err := o.appPool.afterConnect(ctx, c)
 	if err != nil {
@@ -106,7 +105,8 @@ func (s *server) setUp(ctx context.Context, c *conn, pooled bool, o *options) er
 	return o.appPool.adopt(ctx, c, pooled)
 }
 
-// check refuses servers that cannot be used.
+// check returns an error if the engine cannot use the server or the session. It also records the server's id and the
+// session's state in c.
 func (s *server) check(ctx context.Context, c *conn, pooled bool, o *options) error {
 	if v := c.pg.ParameterStatus("server_version"); v != "" {
 		if n := leadingNumber(v); n > 0 && n < minVersion {
@@ -163,11 +163,12 @@ func (s *server) check(ctx context.Context, c *conn, pooled bool, o *options) er
 	return c.checkOwners(results)
 }
 
-// inspection finds out whether the server is a standby, whether the session lacks the settings
-// of the login, and whether the schemas hold what others have planted.
-// It looks at them with a search_path of its own, or what is
-// planted there could run instead; so it comes last in its transaction. The time limit of
-// the application's statements is not for this one.
+// inspection returns the statements that find out whether the server is a standby, whether the session lacks the
+// login's settings, and whether the schemas hold objects of untrusted roles.
+//
+// They set their own search_path, because such objects could otherwise run in place of built-in ones. They must
+// therefore come last in their transaction. They also lift statement_timeout, which is meant for the application's
+// statements.
 func (o *options) inspection() []engine.Statement {
 	return []engine.Statement{
 		{SQL: "SELECT CASE WHEN pg_catalog.pg_is_in_recovery() THEN 'standby' WHEN pg_catalog.current_setting('quorate.session',true) IS NULL THEN 'shared' ELSE 'own' END," +
@@ -178,10 +179,12 @@ func (o *options) inspection() []engine.Statement {
 	}
 }
 
-// sqlDatabaseID changes with each start of a server. It uses no operator, which others could have planted.
+// sqlDatabaseID identifies a database of a running server, and changes with each start of the server. It uses no
+// operator, because an untrusted role could have overridden one.
 const sqlDatabaseID = "pg_catalog.concat(EXTRACT(epoch FROM pg_catalog.pg_postmaster_start_time()),' ',pg_catalog.current_database())"
 
-// judge returns an error if the inspection, whose results are the last, found something.
+// checkOwners returns [ErrForeignOwner] if the inspection found an object of an untrusted role. results must end with
+// the inspection's results.
 func (c *conn) checkOwners(results []engine.Result) error {
 	found := &results[len(results)-1]
 	if found.Len() == 0 {
@@ -196,16 +199,16 @@ func (c *conn) checkOwners(results []engine.Result) error {
 // the package comment.
 var ErrForeignOwner = errors.New("an object in the schema belongs to a role that is not trusted")
 
-// sqlForeign names an object on the search path that statements of ours could reach, and
-// whose owner is not trusted, if there is one. Its parameter holds the names of
-// more roles to be trusted, one on each line.
+// sqlForeign names an object on the search path that the engine's statements could reach, and whose owner is not
+// trusted. It returns no row if there is none. Its parameter lists further trusted roles, one per line.
 //
-// Where others may create objects, a function whose arguments fit better is taken for
-// one of PostgreSQL's own, and a table or an index that was there first for one of ours. Where
-// others may create schemas, one with the connection's own name comes before all others.
+// A role that may create objects could add a function whose argument types fit better than those of a built-in one. It
+// could also create a table or index before Quorate does. A role that may create schemas could name one after the
+// connection's role, which puts it first on the default path.
 //
-// Further down the path, the application may have a table with a name such as outbox. It is out of
-// reach if the first schema has one too, or if it has none of the columns by which the store knows its own.
+// Further down the path, the application may have its own table with a name such as outbox. The engine cannot reach
+// that table if the first schema has one of the same name, or if it has none of the columns by which the store
+// recognises its own tables.
 const sqlForeign = `WITH trusted AS MATERIALIZED (SELECT r.oid FROM pg_roles r WHERE r.rolsuper OR r.rolname=current_user OR r.rolname=ANY(string_to_array(?,E'\n'))` +
 	` OR r.oid=(SELECT d.datdba FROM pg_database d WHERE d.datname=current_database())` +
 	// A superuser is a member of everything.

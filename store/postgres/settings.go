@@ -10,25 +10,28 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// plannerOff keeps the server from plans that it would choose for a table that is still small and go
-// on using, in prepared statements, when the table has grown. All of the store's statements find rows
-// by an index. They are turned off after the login, or the session could not return to the server's values.
+// plannerOff lists the planner settings that the engine sets to 0. All of the store's statements find their rows by an
+// index. Without these settings, the server could choose a scan while a table is small, and a prepared statement would
+// continue to use it after the table has grown. They are set after the login, because the session could otherwise not
+// return to the server's values.
 //
-// Each is set to 0. The cost of pages is among them because of a table that was analyzed just after its rows were deleted.
-// The planner expects one row from any index then, but charges many pages to one that is in the table's order, as the key is.
+// seq_page_cost is included for a table that was analyzed just after its rows were deleted. The planner then expects
+// one row from any index, but charges many pages to an index that is in the table's order, as the primary key is.
 var plannerOff = []string{"enable_seqscan", "enable_bitmapscan", "enable_hashjoin", "enable_mergejoin", "jit", "seq_page_cost"}
 
-// setPlanner leaves alone what the connection string has set, and a session that a pooler shares.
+// setPlanner turns off the settings in plannerOff for the session, and returns their names. It skips those that the
+// connection string has set, and does nothing on a session that a pooler shares.
 var setPlanner = engine.Statement{SQL: "SELECT name,pg_catalog.set_config(name,'0',false) FROM pg_catalog.pg_settings WHERE name IN ('" + strings.Join(plannerOff, "','") +
 	"') AND source<>'client' AND pg_catalog.current_setting('quorate.session',true)='on'"}
 
-// The names of settings that matter to preparing a statement too, which finds tables and waits for them.
+// These are the names of statements whose settings also matter when another statement is prepared or described, because
+// that step resolves table names and waits for table locks. See sendSettings.
 const (
 	nameLocal = "settings" // see setLocal
-	nameLimit = "limit"
+	nameLimit = "limit"    // a limitLocks at the start of a request
 )
 
-// asOnTheServer undoes the engine's settings for the rest of the transaction.
+// useServerSettings undoes the engine's planner and compression settings for the rest of the transaction.
 var useServerSettings = engine.Statement{
 	SQL: "SELECT pg_catalog.set_config('" + strings.Join(plannerOff, "',NULL,true),pg_catalog.set_config('") + "',NULL,true)," +
 		"pg_catalog.set_config('default_toast_compression',NULL,true)"}
@@ -39,18 +42,20 @@ func isApplication(st engine.Statement) bool {
 
 func beginsNextCommit(st engine.Statement) bool { return st.Name == appsql.NextName }
 
+// limitLocks returns a statement with the given Name that sets lock_timeout for the rest of the transaction.
 func limitLocks(name, millis string) engine.Statement {
 	return engine.Statement{Name: name, SQL: "SELECT pg_catalog.set_config('lock_timeout',?,true)", Args: []engine.Value{engine.Text(millis)}}
 }
 
-// framed is the statements of a call with the engine's settings between them.
+// framed holds the statements of a call, interleaved with those that the engine has added.
 type framed struct {
 	stmts []engine.Statement
-	added []int // the positions of the settings, ascending
-	// first go before all other settings of the transaction.
+	added []int // the indexes of the engine's statements, ascending
+	// first holds statements that must precede all settings of the transaction. They are not part of stmts.
 	first []engine.Statement
 }
 
+// add appends statements of the engine, whose results unframe removes.
 func (f *framed) add(stmts ...engine.Statement) {
 	for _, st := range stmts {
 		f.added = append(f.added, len(f.stmts))
@@ -58,7 +63,8 @@ func (f *framed) add(stmts ...engine.Statement) {
 	}
 }
 
-// frameInteractive gives the application's statements in a transaction of their own the server's settings.
+// frameInteractive switches to the server's settings before the application's first statement in an interactive
+// transaction's call.
 func frameInteractive(stmts []engine.Statement) framed {
 	first := slices.IndexFunc(stmts, isApplication)
 	if first < 0 {
@@ -70,7 +76,8 @@ func frameInteractive(stmts []engine.Statement) framed {
 	return f
 }
 
-// frame gives statements their allowance. iso is nil unless some are the application's.
+// frame adds the statements that enforce the allowance a, and those that isolate the application's statements. iso is
+// nil if stmts has none of the application's.
 func frame(stmts []engine.Statement, a allowance, iso *isolation) framed {
 	if iso == nil && a.lock == 0 {
 		return framed{stmts: stmts}
@@ -87,12 +94,12 @@ func frame(stmts []engine.Statement, a allowance, iso *isolation) framed {
 		f.add(limitLocks(nameLimit, millis(a.lock)))
 	}
 	for _, st := range stmts[:first] {
-		if st.Name == plan.ApplicationLockName && a == shortFirstTry { // it is not held up if it waits for other batches
+		if st.Name == plan.ApplicationLockName && a == shortFirstTry { // waiting for other batches does not count as being held up
 			f.add(limitLocks("", lockTimeout()))
 		}
 		f.stmts = append(f.stmts, st)
 	}
-	if iso == nil { // A trigger may have notified, and such commits take turns at a lock.
+	if iso == nil { // A trigger may have notified, and such commits queue for a lock.
 		f.add(limitLocks("", lockTimeout()))
 		return f
 	}
@@ -106,14 +113,14 @@ func frame(stmts []engine.Statement, a allowance, iso *isolation) framed {
 	}
 	f.stmts = append(f.stmts, stmts[end:]...)
 	if iso.session.hasCitus {
-		// Citus may have committed on a worker before COMMIT waits for its turn to notify. To give up
-		// then would leave the application's statements applied, and the commit to be repeated.
+		// Citus may have committed on a worker before COMMIT waits for the lock to notify. A timeout at that point
+		// would leave the application's statements applied, and the commit would be repeated.
 		f.add(limitLocks("", "0"))
 	}
 	return f
 }
 
-// addCommits adds the application's statements, with a boundary around those of each commit.
+// addCommits adds the application's statements, with a boundary around each commit's statements.
 func (f *framed) addCommits(stmts []engine.Statement, iso *isolation) {
 	rows := []cursorRow{rowKeep}
 	restore := func() {
@@ -157,8 +164,8 @@ func (f *framed) addCommits(stmts []engine.Statement, iso *isolation) {
 	f.first = []engine.Statement{iso.declare(rows), nextRow}
 }
 
-// unframe returns the outcome as if the call's statements had run alone. The failure of a setting
-// counts against the statement before it.
+// unframe removes the results of the engine's statements, as if the call's statements had run alone. If one of the
+// engine's statements failed, it blames the call's preceding statement.
 func (f *framed) unframe(results []engine.Result, failed *failure) ([]engine.Result, *failure) {
 	if failed != nil {
 		if st, ok := errors.AsType[*engine.StatementError](failed.err); ok {

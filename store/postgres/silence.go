@@ -12,18 +12,18 @@ import (
 	"github.com/jackc/pgx/v5/pgconn"
 )
 
-// A link that drops packets tells neither end. So both kernels probe each connection, and give it up after about the
-// same time, which is less than a lease. The server's half matters most: while it waits for the rest of a request it
-// keeps the transaction's locks, and neither its limit for statements nor that for idle transactions applies.
+// Neither end is notified when a link drops packets. So both kernels probe each connection, and drop it after about the
+// same time, which is shorter than a lease. The server's probes matter most. While it waits for the rest of a request,
+// it keeps the transaction's locks, and neither statement_timeout nor the timeout for idle transactions applies.
 
-// probing is how a kernel finds out that the other end of a connection has fallen silent.
+// probing configures how a kernel detects that the other end of a connection no longer responds.
 type probing struct {
 	keepAlive net.KeepAliveConfig // a negative number leaves the choice to the system
-	// unanswered is for how long what was sent may go without an acknowledgement. Zero leaves that to the system.
+	// userTimeout is how long sent data may remain unacknowledged. Zero leaves the choice to the system.
 	userTimeout time.Duration
 }
 
-// probing by default notices silence within about ten seconds.
+// probing returns the probing that the keys ask for. The default detects a dead connection in about ten seconds.
 func (k clientKeys) probing() probing {
 	idle, interval, count := k.number("keepalives_idle", 5), k.number("keepalives_interval", 2), k.number("keepalives_count", 3)
 	var p probing
@@ -38,7 +38,7 @@ func (k clientKeys) probing() probing {
 	return p
 }
 
-// dialer returns the engine's own.
+// dialer returns the engine's default dialer, which applies the keys' probing.
 func (k clientKeys) dialer() *net.Dialer {
 	p := k.probing()
 	return &net.Dialer{KeepAlive: -1, KeepAliveConfig: p.keepAlive, Control: func(network, _ string, raw syscall.RawConn) error {
@@ -47,7 +47,7 @@ func (k clientKeys) dialer() *net.Dialer {
 	}}
 }
 
-// around gives the probing to the connections of the application's dialer, if they show their sockets.
+// around wraps the application's dialer, and applies p to each connection that exposes a TCP socket.
 func (p probing) around(dial pgconn.DialFunc) pgconn.DialFunc {
 	return func(ctx context.Context, network, address string) (net.Conn, error) {
 		nc, err := dial(ctx, network, address)
@@ -75,8 +75,8 @@ func innermost(nc net.Conn) net.Conn {
 	}
 }
 
-// onServer returns the settings that make the server probe likewise. They only make sense together, so there are none
-// if the parameters of the login have one already.
+// onServer returns the settings that make the server probe like p. They only make sense together, so it returns none if
+// the login's parameters already contain one of them.
 func (p probing) onServer(params map[string]string) map[string]string {
 	if !p.keepAlive.Enable || hasProbing(params) {
 		return nil
@@ -95,7 +95,7 @@ func (p probing) onServer(params map[string]string) map[string]string {
 	return settings
 }
 
-// hasProbing reports whether the parameters of a login tell the server how to probe.
+// hasProbing reports whether a login's parameters contain one of the server's tcp_ settings.
 func hasProbing(params map[string]string) bool {
 	for name := range params {
 		if strings.HasPrefix(strings.ToLower(name), "tcp_") {
@@ -110,8 +110,8 @@ func hasProbing(params map[string]string) bool {
 	return false
 }
 
-// adviseOnPooler names what only the pooler can do, since the server's probes end there. Whether it does so cannot be
-// seen from here.
+// adviseOnPooler logs the settings that a pooler needs, because the server's probes reach only as far as the pooler.
+// The engine cannot check whether the pooler has them.
 func (e *Engine) adviseOnPooler() {
 	e.opts.logger.Info("quorate: the pooler needs these settings, or a short restart interrupts jobs and a failed link keeps rows locked",
 		"pgbouncer", "server_login_retry=1 tcp_keepidle=5 tcp_keepintvl=2 tcp_keepcnt=3 tcp_user_timeout=10000")
@@ -119,18 +119,19 @@ func (e *Engine) adviseOnPooler() {
 
 var errSiblingDead = errors.New("another connection to the server was found dead, and this one is silent too")
 
-// isDead reports whether the kernel has given a connection up. It names the last routing error, if there was one.
+// isDead reports whether the kernel has dropped a connection that did not respond. The kernel reports the last routing
+// error if there was one, and otherwise a timeout.
 func isDead(err error) bool {
 	return errors.Is(err, syscall.ETIMEDOUT) || errors.Is(err, syscall.EHOSTUNREACH) || errors.Is(err, syscall.ENETUNREACH) ||
 		errors.Is(err, windowsTimedOut) || errors.Is(err, windowsHostUnreachable) || errors.Is(err, windowsNetUnreachable) ||
 		errors.Is(err, windowsNetReset)
 }
 
-// endSiblings ends the connections that seem to share the fate of one that was found dead. Otherwise each would take
-// the same time again, counted from its next request.
+// endSiblings closes the connections that are probably dead too, after one was found dead. Otherwise each would take
+// the same time to fail, counted from its next request.
 //
-// It spares those that have heard from the server lately. It also spares calls that began before the silence did:
-// they may be slow statements, and if not, their own probing is about to end them.
+// It spares connections that have recently received data. It also spares calls that began before the silence did. They
+// may be slow statements, and if not, their own probing is about to end them.
 func (p *pool) endSiblings(dead *server) {
 	silence := dead.probing.userTimeout
 	if silence == 0 {

@@ -8,9 +8,8 @@ import (
 	"github.com/jackc/pgx/v5/pgconn"
 )
 
-// isCut reports whether the server has closed an idle connection. It blocks for
-// a millisecond.
+// isClosedByServer reports whether the server has closed an idle connection. It blocks for a millisecond.
 func isClosedByServer(pg *pgconn.PgConn) bool { return readsEndOfSession(pg) }
 
-// setUserTimeout does nothing here: keepalives find a connection that is dead.
+// setUserTimeout does nothing on these systems, where only keepalives detect a dead connection.
 func setUserTimeout(string, syscall.RawConn, int) {}

@@ -11,8 +11,8 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// isCut reports whether the server has closed an idle connection, or has said
-// something that it will close it for. It does not block.
+// isClosedByServer reports whether the server has closed an idle connection, or has sent an error that ends the
+// session. It blocks only if a message has arrived, and then for a millisecond.
 func isClosedByServer(pg *pgconn.PgConn) bool {
 	sc, ok := innermost(pg.Conn()).(syscall.Conn)
 	if !ok {
@@ -24,8 +24,7 @@ func isClosedByServer(pg *pgconn.PgConn) bool {
 	}
 	var n int
 	var peekErr error
-	// Not raw.Read, which waits for a reader that the driver may have left behind
-	// in the background.
+	// raw.Read would wait for a background reader that the driver may have left running.
 	err = raw.Control(func(fd uintptr) {
 		var b [1]byte
 		n, _, peekErr = unix.Recvfrom(int(fd), b[:], unix.MSG_PEEK|unix.MSG_DONTWAIT)
@@ -38,11 +37,11 @@ func isClosedByServer(pg *pgconn.PgConn) bool {
 	case peekErr != nil || n == 0:
 		return true
 	}
-	return readsEndOfSession(pg) // it has something to say
+	return readsEndOfSession(pg) // the server has sent a message
 }
 
-// setUserTimeout lets Linux give up a connection when what was sent stays unanswered
-// by the other machine's kernel for so many milliseconds, not after fifteen minutes.
+// setUserTimeout makes Linux drop a connection whose sent data stays unacknowledged for millis milliseconds. The
+// default is about fifteen minutes.
 func setUserTimeout(network string, raw syscall.RawConn, millis int) {
 	const tcpUserTimeout = 18
 	if runtime.GOOS == "linux" && strings.HasPrefix(network, "tcp") {

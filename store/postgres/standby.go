@@ -11,18 +11,18 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// PostgreSQL commits locally first, and then waits for its synchronous standby. If that wait is
-// cancelled, the commit is reported as a success and becomes visible, although a failover would
-// lose it. A repeated request then finds its work done, writes nothing, and so waits for nothing.
-// This file keeps both from counting as a success.
+// PostgreSQL commits locally first, and then waits for its synchronous standby. If that wait is cancelled, the commit
+// is reported as a success and becomes visible, although a failover would lose it. A repeated request then finds its
+// work done, writes nothing, and so waits for nothing. Neither request may count as a success.
 //
-// So after a write that changes no row it commits an empty WAL message, which does wait. It does the same for
-// Resolve, Ping, flow.Result and each poll for replies, and only while synchronous_standby_names is set.
+// The engine detects the first case by the server's warning. For the second, it follows a write that changes no row by
+// committing an empty WAL message, which does wait. It does the same for Resolve, Ping, flow.Result and each poll for
+// replies, but only while synchronous_standby_names is set.
 
 var errUnconfirmed = errors.New("the synchronous standby has not confirmed the transaction")
 
-// notice watches for the warnings of a commit that another server has not confirmed. They have no
-// codes of their own, and their texts depend on the server's language.
+// notice watches for warnings that another server has not confirmed a commit. It recognises them by their routine,
+// because they have no codes of their own, and their texts depend on the server's language.
 func (c *conn) notice(_ *pgconn.PgConn, n *pgconn.Notice) {
 	switch n.Routine {
 	case "SyncRepWaitForLSN":
@@ -34,7 +34,7 @@ func (c *conn) notice(_ *pgconn.PgConn, n *pgconn.Notice) {
 }
 
 const (
-	// sqlServerID tells servers apart behind a pooler, which may switch between two transactions.
+	// sqlServerID distinguishes servers behind a pooler, which may switch between two transactions.
 	sqlServerID = "extract(epoch FROM pg_postmaster_start_time())::text"
 	// sqlBarrier writes an empty WAL record, which needs no table. Its commit waits until the
 	// standby has that record, and thus all earlier ones.
@@ -44,15 +44,16 @@ const (
 // hasStandby returns the server's id if commits wait for a standby, and no row otherwise.
 var hasStandby = engine.Statement{SQL: "SELECT " + sqlServerID + " WHERE current_setting('synchronous_standby_names')<>''"}
 
-// runConfirmed runs statements in one transaction. It succeeds only if the synchronous standby,
-// if there is one, has all that they wrote or read. first go before the transaction's settings.
+// runConfirmed runs stmts in one transaction. It succeeds only if the synchronous standby, if there is one, has
+// everything that they wrote or read. The statements in first precede the transaction's settings.
 func (e *Engine) runConfirmed(c *conn, first, stmts []engine.Statement) ([]engine.Result, *failure) {
 	return e.runConfirmedBy(e.runBlock, c, first, stmts)
 }
 
-// blockRunner does what [Engine.runBlock] does.
+// blockRunner runs a write in a transaction, like [Engine.runBlock].
 type blockRunner func(c *conn, setup, stmts []engine.Statement) ([]engine.Result, *failure)
 
+// runConfirmedBy is runConfirmed with a custom function to run the transaction.
 func (e *Engine) runConfirmedBy(runBlock blockRunner, c *conn, first, stmts []engine.Statement) ([]engine.Result, *failure) {
 	pooled := e.unprepared.Load()
 	guard, f := e.beforeWrite(c)
@@ -73,9 +74,9 @@ func (e *Engine) runConfirmedBy(runBlock blockRunner, c *conn, first, stmts []en
 	}
 	own, results := all[:len(setup)], all[len(setup):]
 	if slices.ContainsFunc(results, func(r engine.Result) bool { return r.RowsAffected > 0 }) {
-		return results, nil // its own commit has waited
+		return results, nil // the commit itself has waited for the standby
 	}
-	if !pooled { // the server is still the same, so ordinary writes are spared the question
+	if !pooled { // the server cannot have changed, so ask only now, which spares ordinary writes the query
 		if own, f = e.runAfter(c, nil, []engine.Statement{hasStandby}, engine.Unknown); f != nil {
 			return nil, notConfirmed(engine.Unknown, f.err)
 		}
@@ -83,8 +84,8 @@ func (e *Engine) runConfirmedBy(runBlock blockRunner, c *conn, first, stmts []en
 	return results, e.awaitStandby(c, own[len(own)-1], engine.Unknown)
 }
 
-// awaitStandby waits until the standby has all that a server has committed. server is its answer
-// to hasStandby, and outcome is that of a failure.
+// awaitStandby waits until the standby has everything that a server has committed. server is that server's result for
+// hasStandby. outcome is the outcome to report if the wait fails.
 func (e *Engine) awaitStandby(c *conn, server engine.Result, outcome engine.Outcome) *failure {
 	if server.Len() == 0 {
 		return nil
@@ -99,7 +100,8 @@ func (e *Engine) awaitStandby(c *conn, server engine.Result, outcome engine.Outc
 	return nil
 }
 
-// notConfirmed does not wrap its cause, which could pass for the refusal of a caller's statement.
+// notConfirmed returns the failure of a wait for the standby. It does not wrap cause, which could be mistaken for the
+// refusal of a caller's statement.
 func notConfirmed(outcome engine.Outcome, cause error) *failure {
 	return &failure{outcome: outcome, reason: engine.ErrUnavailable, unconfirmed: true, err: fmt.Errorf("confirm replication: %v", cause)}
 }

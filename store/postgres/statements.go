@@ -11,20 +11,19 @@ import (
 )
 
 const (
-	// maxPrepared bounds the statements that are prepared on a connection. The
-	// store's are some dozens.
+	// maxPrepared limits the prepared statements on one connection. The store uses a few dozen.
 	maxPrepared = 500
-	// maxPreparedParams bounds the size of a statement that is worth being kept.
+	// maxPreparedParams is the most parameters that a statement may have to be worth preparing.
 	maxPreparedParams = 2000
-	// maxPreparedAge is when a statement is planned again: the server may have chosen
-	// its plan while the table was small.
+	// maxPreparedAge is the age at which a statement is prepared again, because the server may have chosen its plan
+	// while the table was small.
 	maxPreparedAge = time.Minute
 )
 
-// maxDescription bounds what the names of a statement's columns may take in memory, as
-// long as it is kept.
+// maxDescription limits the memory that the column descriptions of one prepared statement may take.
 const maxDescription = 256 << 10
 
+// sizeOf estimates the memory that fields take.
 func sizeOf(fields []pgconn.FieldDescription) int {
 	n := 0
 	for i := range fields {
@@ -33,19 +32,18 @@ func sizeOf(fields []pgconn.FieldDescription) int {
 	return n
 }
 
-// prepared is a statement that the server keeps.
+// prepared is a statement that is prepared on the server.
 type prepared struct {
 	sql     string
 	desc    *pgconn.StatementDescription
-	now     []bool // parameters that stand for the present
-	formats []int16
+	now     []bool  // for each parameter, whether it is an engine.Now
+	formats []int16 // the format of each result column
 	columns []string
-	since   time.Time
-	used    uint64
+	since   time.Time // when it was prepared
+	used    uint64    // the value of statements.tick at its last use
 }
 
-// fits reports whether the arguments are of the types that it was prepared for.
-// Null and untyped texts are of any.
+// fits reports whether st's arguments have the types for which p was prepared. Null and untyped text fit any type.
 func (p *prepared) fits(st *engine.Statement) bool {
 	for i, has := range p.desc.ParamOIDs {
 		oid, now := paramType(st, i)
@@ -58,18 +56,18 @@ func (p *prepared) fits(st *engine.Statement) bool {
 	return true
 }
 
-// statements are what is prepared on one connection.
+// statements caches the prepared statements of one connection. When it is full, it evicts the least recently used.
 type statements struct {
 	bySQL  map[string][]*prepared
 	count  int
-	tick   uint64
-	serial int
-	drop   []string // names that the server need not keep any longer
+	tick   uint64   // counts uses
+	serial int      // the number in the last name
+	drop   []string // the names to deallocate with the next request that prepares statements
 }
 
 func newStatements() statements { return statements{bySQL: make(map[string][]*prepared)} }
 
-// find returns the statement for a text and arguments, or nil.
+// find returns the prepared statement that has this SQL and fits st's arguments, or nil.
 func (s *statements) find(sql string, st *engine.Statement) *prepared {
 	for _, p := range s.bySQL[sql] {
 		if len(p.now) == paramCount(st) && p.fits(st) {
@@ -81,6 +79,7 @@ func (s *statements) find(sql string, st *engine.Statement) *prepared {
 	return nil
 }
 
+// name returns a new name for a prepared statement.
 func (s *statements) name() string {
 	s.serial++
 	return "quorate_" + strconv.Itoa(s.serial)
@@ -142,7 +141,7 @@ func columnNames(fields []pgconn.FieldDescription) []string {
 	return names
 }
 
-// texts keeps what was parsed of the texts of statements, for all connections.
+// texts caches parsed SQL for all connections. It is emptied when it reaches maxTexts entries.
 type texts struct {
 	mu sync.RWMutex
 	m  map[string]*text

@@ -13,19 +13,19 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// Each topic has a channel of its own, so the server sends a process nothing that concerns only others.
+// Each topic has its own channel, so a process receives no notifications that concern only other processes.
 const (
 	notifyAll    = "SELECT pg_notify('" + topic.Channel + "','')"
 	notifyTopics = "SELECT pg_notify(unnest(string_to_array(?,',')),'')"
 	notifyPaced  = "SELECT " + pacedBroadcast
 	notifyBoth   = notifyTopics + "," + pacedBroadcast // the server folds equal notifications into one
 
-	// paced is the payload of a broadcast that tells listeners with topics nothing new.
+	// paced is the payload of a broadcast that is meant only for listeners without topics.
 	paced          = "paced"
 	pacedBroadcast = "pg_notify('" + topic.Channel + "','" + paced + "')"
 )
 
-// broadcastTimeout bounds a broadcast that is sent by itself, since Close waits for one.
+// broadcastTimeout limits a broadcast that is sent in its own request, because Close waits for it.
 const broadcastTimeout = time.Second
 
 // narrow limits a notification at the end of stmts to the topics of ctx. If the write needs only the paced broadcast,
@@ -46,7 +46,7 @@ func (e *Engine) narrow(ctx context.Context, stmts []engine.Statement) []engine.
 	return append(slices.Clip(stmts[:last]), engine.Statement{SQL: sql, Args: []engine.Value{channels}})
 }
 
-// notified tells the pacer how a committed transaction ended.
+// notified reports to the pacer which kind of notification a committed transaction has sent.
 func (e *Engine) notified(ctx context.Context, stmts []engine.Statement) {
 	switch last := stmts[len(stmts)-1].SQL; {
 	case last == notifyAll, last == notifyBoth, last == notifyPaced:
@@ -56,7 +56,7 @@ func (e *Engine) notified(ctx context.Context, stmts []engine.Statement) {
 	}
 }
 
-// broadcast tries once. If it fails, listeners find the events by polling.
+// broadcast sends the paced broadcast in its own request. If that fails, listeners find the events by polling.
 func (e *Engine) broadcast() {
 	ctx, cancel := context.WithTimeout(context.Background(), broadcastTimeout)
 	defer cancel()
@@ -73,14 +73,15 @@ func (e *Engine) subscribe(ctx context.Context, c *conn, channel string) error {
 	return err
 }
 
-// await waits for a notification that concerns the listener of a channel.
+// await waits for a notification that should wake the listener of channel. A listener with topics skips paced
+// broadcasts.
 func (e *Engine) await(ctx context.Context, c *conn, channel string) error {
 	for {
 		if err := c.pg.WaitForNotification(ctx); err != nil || c.lastNotification.Channel != topic.Channel {
 			return err
 		}
 		e.pacer.SawBroadcast()
-		// The caller renews the allowance of bytes.
+		// Also return if half of the limit on received bytes is used up, so that the caller renews it.
 		if c.lastNotification.Payload != paced || enginectx.Topics(ctx, channel) == nil || c.in.remaining.Load() < c.maxResponse/2 {
 			return nil
 		}

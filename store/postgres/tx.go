@@ -13,23 +13,23 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// tx is an interactive transaction. It holds a connection to its end.
+// tx is an interactive transaction. It holds a connection until it ends.
 type tx struct {
 	e *Engine
 
-	mu sync.Mutex // for the engine's Close, and for heartbeats
-	c  *conn      // nil when it is over
+	mu sync.Mutex // excludes the engine's Close and the heartbeats during a call
+	c  *conn      // nil once the transaction has ended
 
 	byIndex bool               // see switchPlanner
 	wakeUps []engine.Statement // held back until Commit
 
-	// See pulse.go.
-	heartbeatTimer   *time.Timer     // may be nil
-	heartbeatFailure *failure        // of a heartbeat
-	heartbeatCtx     context.Context // of the heartbeats
+	// See heartbeat.go.
+	heartbeatTimer   *time.Timer // may be nil
+	heartbeatFailure *failure    // set if a heartbeat has failed, which ends the transaction
+	heartbeatCtx     context.Context
 	cancelHeartbeats context.CancelFunc
 
-	// Of a transaction that was begun at a stage of package heldup, until its first Exec has ended:
+	// If the transaction was begun with a heldup.Stage, these limit its first Exec. Both are nil afterwards.
 	opening *allowance
 	quota   *quota // may be nil
 }
@@ -90,7 +90,7 @@ func (e *Engine) Begin(ctx context.Context) (engine.Tx, error) {
 	e.openTxs[t] = struct{}{}
 	e.mu.Unlock()
 	if e.pool.ending.Err() != nil {
-		t.Rollback() // Close may have looked already
+		t.Rollback() // Close may already have collected the open transactions
 		return nil, closedFailure().toError("begin")
 	}
 	t.mu.Lock()
@@ -101,9 +101,10 @@ func (e *Engine) Begin(ctx context.Context) (engine.Tx, error) {
 	return t, nil
 }
 
-// Exec runs stmts in the transaction, in one round trip. The present, as
-// [engine.Now] means it, is when the call began, not the transaction, which may
-// have waited for others since.
+// Exec runs stmts in the transaction, in one round trip. Any failure rolls the transaction back.
+//
+// [engine.Now] is the start of this call, because the transaction may have waited for others since it began. Reading
+// that time takes another round trip.
 func (t *tx) Exec(ctx context.Context, stmts []engine.Statement) ([]engine.Result, error) {
 	t.lock(ctx)
 	defer t.mu.Unlock()
@@ -154,7 +155,7 @@ func (t *tx) Exec(ctx context.Context, stmts []engine.Statement) ([]engine.Resul
 	return results, nil
 }
 
-// frameOpening limits the wait of a transaction's first statements, which its caller can repeat.
+// frameOpening puts a lock timeout on the statements of a transaction's first Exec, which the caller can repeat.
 func (e *Engine) frameOpening(stmts []engine.Statement, a allowance) (f framed) {
 	limit := lockTimeout()
 	if a.lock > 0 {
@@ -166,7 +167,7 @@ func (e *Engine) frameOpening(stmts []engine.Statement, a allowance) (f framed) 
 	return f
 }
 
-// opened ends what only holds for the first statements.
+// endOpening releases the allowance and the quota, which apply only to the first Exec.
 func (t *tx) endOpening() {
 	if t.quota != nil {
 		t.quota.leave()
@@ -176,7 +177,8 @@ func (t *tx) endOpening() {
 
 var askNow = engine.Statement{SQL: "SELECT (extract(epoch from clock_timestamp())*1000000)::bigint AS now"}
 
-// settleNow asks for the present, if it is wanted, and puts it where it belongs.
+// resolveNow returns stmts with each [engine.Now] replaced by a fixed time. It reads the server's clock only if there
+// is such an argument.
 func (t *tx) resolveNow(c *conn, stmts []engine.Statement) ([]engine.Statement, *failure) {
 	usesNow := false
 	for i := range stmts {
@@ -235,9 +237,8 @@ func (t *tx) Commit(ctx context.Context) error {
 	return nil
 }
 
-// Rollback undoes the transaction. It blocks for one round trip, and for two
-// seconds at most: a connection whose server does not answer is given up, and
-// with it all that the transaction holds.
+// Rollback undoes the transaction. It blocks for one round trip, and for at most two seconds. If the server does not
+// answer, the connection is closed, which ends the transaction too.
 func (t *tx) Rollback() {
 	t.cancelHeartbeats()
 	t.mu.Lock()
@@ -252,6 +253,7 @@ func (t *tx) rollback() {
 	t.release()
 }
 
+// release frees the connection and the quotas of a transaction that has ended. The caller holds mu.
 func (t *tx) release() {
 	c := t.c
 	t.c = nil
@@ -267,8 +269,8 @@ func (t *tx) release() {
 	t.e.pool.users.Done()
 }
 
-// with runs body on the transaction's connection, interruptibly. An interruption
-// ends the transaction, even where it came too late for body.
+// with runs body on the transaction's connection, and interrupts it when ctx ends. After an interruption it returns a
+// failure even if body has succeeded, so that the caller ends the transaction.
 func (t *tx) with(ctx context.Context, body func(*conn) *failure) *failure {
 	if ctx.Err() != nil {
 		return contextFailure(ctx)
@@ -280,6 +282,7 @@ func (t *tx) with(ctx context.Context, body func(*conn) *failure) *failure {
 	return f
 }
 
+// endedFailure returns the failure for a call on a transaction that has already ended.
 func (t *tx) endedFailure() *failure {
 	if t.e.pool.ending.Err() != nil {
 		return closedFailure()

@@ -14,7 +14,7 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// The types by their numbers in the server's catalogue, which never change.
+// These are the OIDs of built-in types, which never change.
 const (
 	oidBool    = 16
 	oidBytes   = 17
@@ -50,7 +50,7 @@ func typeOf(v engine.Value) uint32 {
 	return 0
 }
 
-// checkText refuses what PostgreSQL cannot hold, before anything is sent.
+// checkText returns an error for text that PostgreSQL cannot store.
 func checkText(s string) error {
 	switch {
 	case strings.IndexByte(s, 0) >= 0:
@@ -61,8 +61,8 @@ func checkText(s string) error {
 	return nil
 }
 
-// resultFormats asks for those types in binary that the text may lose something
-// of, or that are cheaper so.
+// resultFormats returns the format to request for each column. It chooses binary for types whose text may lose
+// precision or costs more to decode.
 func resultFormats(fields []pgconn.FieldDescription) []int16 {
 	if len(fields) == 0 {
 		return nil
@@ -77,8 +77,8 @@ func resultFormats(fields []pgconn.FieldDescription) []int16 {
 	return out
 }
 
-// decode turns a column into a value: integers and booleans into integers, a
-// numeric into an integer if it is one, and what has no kind of its own into text.
+// decode converts a column to a value. Integers and booleans become integers. A numeric becomes an integer if its text
+// is one, and otherwise a float. Types without their own kind of value become text.
 func decode(f *pgconn.FieldDescription, raw []byte) (engine.Value, error) {
 	if raw == nil {
 		return engine.Null(), nil

@@ -34,7 +34,7 @@ func isWakeUp(st engine.Statement) bool {
 type wakeUpSplit struct {
 	rest      []engine.Statement
 	wakeUps   []engine.Statement
-	positions []int // of the wake-ups in the original list, ascending
+	positions []int // the indexes of the wake-ups in the original list, ascending
 }
 
 func splitWakeUps(stmts []engine.Statement) wakeUpSplit {
@@ -51,8 +51,8 @@ func splitWakeUps(stmts []engine.Statement) wakeUpSplit {
 	return s
 }
 
-// rejoin converts the outcome of running some setup and then s.rest into that of the setup and the original list.
-// Each wake-up gets an empty result.
+// rejoin takes the results or the failure of some setup followed by s.rest. It returns them as if the setup and the
+// original list had run. Each wake-up gets an empty result.
 func (s wakeUpSplit) rejoin(results []engine.Result, f *failure) ([]engine.Result, *failure) {
 	if f != nil {
 		if refused, ok := errors.AsType[*engine.StatementError](f.err); ok {
@@ -74,7 +74,7 @@ func (s wakeUpSplit) rejoin(results []engine.Result, f *failure) ([]engine.Resul
 	return append(all, results...), nil
 }
 
-// originalIndex returns where s.rest[index] stood in the original list.
+// originalIndex returns the index that s.rest[index] had in the original list.
 func (s wakeUpSplit) originalIndex(index int) int {
 	for _, position := range s.positions {
 		if position <= index {
@@ -84,8 +84,8 @@ func (s wakeUpSplit) originalIndex(index int) int {
 	return max(index, 0) // A failure of the setup has no statement to point at if the rest is empty.
 }
 
-// limitWakeUps returns the wake-ups behind a limit on locks. The server holds back its reply to COMMIT while they wait
-// for other transactions that notify.
+// limitWakeUps puts a lock timeout before the wake-ups, if there are any. They may wait for other transactions that
+// notify, and meanwhile the server holds back its reply to COMMIT.
 func limitWakeUps(wakeUps []engine.Statement) []engine.Statement {
 	if len(wakeUps) == 0 {
 		return nil

@@ -13,14 +13,14 @@ import (
 // that time against TCP_USER_TIMEOUT, although the server's kernel answers each probe. So the timeout is lifted for as long
 // as the window is full and the probes are answered.
 
-// windowWatch does that for one connection. A nil one does nothing.
+// windowWatch lifts and restores the timeout of one connection. A nil windowWatch does nothing.
 type windowWatch struct {
 	socket    syscall.RawConn
-	timeout   int // in milliseconds
-	isPlanned atomic.Bool
+	timeout   int         // in milliseconds
+	isPlanned atomic.Bool // a check is scheduled
 }
 
-// watchWindow returns nil if the connection has no such timeout.
+// watchWindow returns a watch for nc, or nil if nc has no TCP_USER_TIMEOUT.
 func watchWindow(nc net.Conn) *windowWatch {
 	tcp, ok := innermost(nc).(*net.TCPConn)
 	if !ok {
@@ -38,14 +38,16 @@ func watchWindow(nc net.Conn) *windowWatch {
 	return w
 }
 
-// lookSoon comes before each write, which may block, and after it, since the kernel may not have sent its bytes yet.
+// checkSoon schedules a check, unless one is scheduled. It is called before each write, which may block, and again
+// after it, because the kernel may not have sent the bytes yet.
 func (w *windowWatch) checkSoon() {
 	if w != nil && w.isPlanned.CompareAndSwap(false, true) {
 		time.AfterFunc(time.Duration(w.timeout)*time.Millisecond/4, w.check)
 	}
 }
 
-// look repeats itself until all is sent, or the connection is closed.
+// check lifts the timeout if data is waiting and the server answers the probes, and otherwise restores it. It
+// reschedules itself until all data is sent or the connection is closed.
 func (w *windowWatch) check() {
 	w.isPlanned.Store(false)
 	_ = w.socket.Control(func(fd uintptr) {

@@ -125,7 +125,7 @@ func (cpu *cpuControl) countHandlers(d *definition, n int) {
 	cpu.handlers += n
 	cpu.peakHandlers = max(cpu.peakHandlers, cpu.handlers)
 	cpu.hasChanged = true
-	if hasStopped := n < 0; hasStopped {
+	if n < 0 { // a handler has stopped
 		d.endedHandlers++
 		// Handlers that keep ending are brief. They bring the streak to 0, which frees d from the ration: see
 		// isRationed.

@@ -258,7 +258,7 @@ func (c *Core) removeEvent(m *mailbox, seq int64) bool {
 func (c *Core) removeGoneEvents(m *mailbox, seqs []int64) {
 	for _, seq := range seqs {
 		c.feed.MarkGone(seq) // Otherwise a read in flight could deliver the event again.
-		if wasQueued := c.removeEvent(m, seq); wasQueued {
+		if c.removeEvent(m, seq) { // it was queued
 			m.position.since = c.now.UnixMicro()
 		}
 	}

@@ -60,7 +60,8 @@ func (c *Core) StartDirect(call *DirectCall) bool {
 	if !c.hasWorker(d) || !c.hasRoomToCommit(d) {
 		return false
 	}
-	if needsPermit := d.appliesLimits() && d.Needs(e) != nil; needsPermit {
+	needsPermit := d.appliesLimits() && d.Needs(e) != nil
+	if needsPermit {
 		return false
 	}
 	e.Seq = math.MaxInt64 // The call comes after all stored events.

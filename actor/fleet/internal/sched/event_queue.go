@@ -55,7 +55,7 @@ func (q *eventQueue) Add(it item) (bytes int) {
 	}
 	hadOneChunk := len(q.packed) == 1
 	q.packed.add(it)
-	if hasOutgrownChunk := hadOneChunk && len(q.packed) == 2; hasOutgrownChunk {
+	if hadOneChunk && len(q.packed) == 2 {
 		// The queue now has hundreds of events, so the unpacked ones at its front are packed too. Their rows would save
 		// only a small part of the queue's reads, and take memory from other mailboxes.
 		freedBytes := q.pack()

@@ -186,7 +186,8 @@ func (c *Core) mayLeaveNewEventsUnread(d *definition) bool {
 func (c *Core) hasNextJobsInMemory(d *definition) bool {
 	// Only jobs without groups start in the order of the inbox. Other definitions take turns between ids or groups, so
 	// an event far behind may be the next to run.
-	if startsInOrder := d.Job && !d.Grouped; !startsInOrder {
+	startsInOrder := d.Job && !d.Grouped
+	if !startsInOrder {
 		return false
 	}
 	// Each priority gets a share of the starts, so an unread job may be next if no job of its priority is ready. The

@@ -56,7 +56,7 @@ func (c *Core) planPriorityLookup(m *mailbox, firstEvent *item) {
 // lookup to fall due, the result is that time. Otherwise it is zero.
 func (c *Core) startDuePriorityRead() (nextDueAt time.Time) {
 	lookups := &c.priorityLookups
-	if isReadInFlight := len(lookups.reading) > 0; isReadInFlight {
+	if len(lookups.reading) > 0 { // a read is in flight
 		return time.Time{}
 	}
 	var ids []string

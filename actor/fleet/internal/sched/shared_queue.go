@@ -146,7 +146,7 @@ func lowestTotalLimit(loans []loan) (lowest int) {
 		if !l.isTotalConcurrency() {
 			continue
 		}
-		if isFirst := lowest == 0; isFirst || l.maxRunning < lowest {
+		if lowest == 0 || l.maxRunning < lowest {
 			lowest = l.maxRunning
 		}
 	}

@@ -253,7 +253,7 @@ func (c *Core) competesFor(d *definition, e *store.InboxEntry) bool {
 		return true
 	}
 	// A process raises the crash score of an offer that it steals. If that process dies, the owner takes over.
-	if isAlreadyStolen := e.Crashes != 0; isAlreadyStolen {
+	if e.Crashes != 0 { // it is already stolen
 		return false
 	}
 	return c.hasSpareWorker(d) || c.outranksWaitingWork(d, e)

@@ -192,7 +192,7 @@ func (s *priorityShares) charge(g *gate) {
 	// stops at 0, so that priority does not save up turns.
 	reduction := s.turnDistance[started]
 	for level, distance := range s.turnDistance {
-		if hasWork := s.gateCounts[level] > 0; hasWork {
+		if s.gateCounts[level] > 0 {
 			reduction = min(reduction, distance)
 		}
 	}

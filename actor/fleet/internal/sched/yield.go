@@ -36,7 +36,7 @@ func (c *Core) Yield(t *Task, size int) {
 	c.cpu.endHandler(t.mailbox)
 	d := t.Slot.def
 	// Steps that ended quickly raise the number of tasks that may yield.
-	if hasRunSteps := !t.stepsBeganAt.IsZero(); hasRunSteps {
+	if !t.stepsBeganAt.IsZero() { // the task has run steps
 		d.quickReturns.add(c.now, t.stepsBeganAt)
 		t.stepsBeganAt = time.Time{}
 	}
@@ -71,7 +71,7 @@ func (c *Core) mayYield(t *Task, size int) bool {
 		return false
 	}
 	// A task of d has recently yielded, and got no worker back within resumeTimeout.
-	if isPaused := c.now.Before(d.yieldAgainAt); isPaused {
+	if c.now.Before(d.yieldAgainAt) {
 		return false
 	}
 	alreadyYielded := d.inState[yielded] + d.inState[resuming]
@@ -98,7 +98,7 @@ func (c *Core) resumeWithWorker(t *Task) {
 	t.stepsBeganAt = c.now
 	c.setState(t.mailbox, running)
 	c.supervise(t) // setState has cleared the task's deadline.
-	if waits := c.AwaitCPU(t); !waits {
+	if !c.AwaitCPU(t) { // it need not wait
 		c.emit(Effect{Action: Proceed, Task: t})
 	}
 }

@@ -111,7 +111,7 @@ func (w *worker) scheduledDefinitions() (definitions []sched.Definition, limited
 		}
 		w.applyLimits(d, &scheduled, canonicalLimits)
 		definitions = append(definitions, scheduled)
-		if hasLimits := scheduled.Needs != nil; hasLimits {
+		if scheduled.Needs != nil { // the definition has limits
 			limited = append(limited, name)
 		}
 	}
@@ -150,7 +150,7 @@ func (w *worker) withCoreLocked(input func(*sched.Core)) {
 		w.core.Sent(sent)
 	}
 	input(w.core)
-	if hasStopped := w.timer == nil; hasStopped {
+	if w.timer == nil { // the driver has stopped
 		return
 	}
 	effects, wake := w.core.Flush()

@@ -79,7 +79,8 @@ func (p *goroutinePool) work() {
 	defer runtime.KeepAlive(&ballast)
 	wake := make(chan struct{}, 1)
 	for {
-		if isIdle := p.drain(wake); !isIdle {
+		isIdle := p.drain(wake)
+		if !isIdle {
 			return
 		}
 		<-wake

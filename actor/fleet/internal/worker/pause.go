@@ -60,7 +60,8 @@ func (w *worker) pollPaused(ctx context.Context, apply func(paused []string)) {
 	var wait time.Duration // the first read does not wait
 	var applied []string
 	for retry.Sleep(ctx, wait) {
-		if hasApplied := wait == pausePollInterval; hasApplied && w.process.StillPaused(ctx, applied) {
+		hasApplied := wait == pausePollInterval
+		if hasApplied && w.process.StillPaused(ctx, applied) {
 			continue
 		}
 		paused, err := w.process.Paused(ctx)

@@ -48,7 +48,7 @@ func (x *permitExchanger) exchange(ctx context.Context, requests []permit.Reques
 	grants := make([]permit.Grant, len(requests)) // a zero Grant has the status Failed
 	// The scheduler made these requests assuming that it still had its permits. If the lease is lost, so are the
 	// permits, and all requests fail.
-	if isLeaseLost := x.lease != nil && !x.lease.Valid(); isLeaseLost {
+	if x.lease != nil && !x.lease.Valid() {
 		x.dropLostLease(ctx)
 		w.withCore(func(c *sched.Core) { c.PermitsExchanged(grants) })
 		return
@@ -105,7 +105,7 @@ func (x *permitExchanger) close() {
 	if x.lease == nil {
 		return
 	}
-	if isStillHeld := x.unwatch(); isStillHeld {
+	if x.unwatch() { // the lease is still held
 		_ = x.lease.Release(x.w.ctx) // if this fails, the lease expires
 	}
 }

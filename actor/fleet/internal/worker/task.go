@@ -121,7 +121,7 @@ func (t *task) Cancelled() bool { return t.invoker.Cancelled() }
 // the task's worker to other tasks. It reports whether the scheduler did so.
 func (t *task) Stuck(call *invoke.Call) (wasFreed bool) {
 	t.w.withCore(func(c *sched.Core) {
-		if isStillRunning := t.invoker.Call() == call; isStillRunning {
+		if t.invoker.Call() == call { // the call is still running
 			wasFreed = c.Stuck(t.invoker.Scheduled)
 		}
 	})
@@ -192,7 +192,8 @@ func (t *task) Begin() bool {
 		if !mustWait {
 			return hasBegun
 		}
-		if mayProceed := <-t.resumed; !mayProceed {
+		mayProceed := <-t.resumed
+		if !mayProceed {
 			return false
 		}
 	}

@@ -163,7 +163,7 @@ func Run(ctx context.Context, p *process.Process, leases *coordination.Provider,
 	context.AfterFunc(ctx, w.beginGracePeriod)
 	w.serveUnlessPaused(ctx, func(ctx context.Context, d *Definition) {
 		err := w.serve(ctx, d, slots[d])
-		if hasFailed := ctx.Err() == nil; hasFailed { // otherwise serve has returned because it was told to
+		if ctx.Err() == nil { // otherwise serve has returned because it was asked to
 			stop(err)
 		}
 	})

@@ -90,7 +90,7 @@ func (ex *Executor) Handle(events []*store.InboxEntry) (out attempt.Outcome) {
 			break // The remaining events wait for the next commit.
 		}
 		batchBytes += len(e.Event.Data.Raw())
-		if restarted := ex.prepareExecutionFor(e); restarted {
+		if ex.prepareExecutionFor(e) { // the event has restarted the execution
 			startedBeforeBatch = false
 		}
 		x := ex.batch.commit.Execution

@@ -212,7 +212,7 @@ func (ex *Executor) findCreator(c *lifecycle.Cancellation) (*store.InboxEntry, e
 	}
 	isCreator := func(e *store.InboxEntry) bool { return ex.def.IsCoveredCreator(c, snapshot, e) }
 	namedSeq := record.NamedFirst(&c.Request.Event)
-	if namesEvent := namedSeq > 0; namesEvent {
+	if namedSeq > 0 {
 		found, err := ex.readUnparked([]int64{namedSeq})
 		if err != nil {
 			return nil, err

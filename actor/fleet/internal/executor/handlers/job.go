@@ -36,7 +36,7 @@ func (ex *Executor) recordFinishedJob(x *store.Execution, start *store.InboxEntr
 	hadEarlierTask := end.Attempts > 1 || !start.RetryAt.IsZero() || start.Replayed || ex.batch.jobAttempt.Began.IsZero()
 	end.MayHaveEmitted = hadEarlierTask || ex.task.HasEmitted()
 	// A job that is ended by OnFailure or by a request to cancel had its last attempt, if any, in an earlier task.
-	if ranInThisBatch := !ex.batch.jobAttempt.Began.IsZero(); ranInThisBatch {
+	if !ex.batch.jobAttempt.Began.IsZero() {
 		end.Last = ex.batch.jobAttempt
 	} else {
 		end.Last = ex.def.failedAttempts.last(start.Seq, end.Attempts)

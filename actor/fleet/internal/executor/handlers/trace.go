@@ -122,7 +122,7 @@ func tracedEvent(e *store.InboxEntry, withPayload bool) timeline.Event {
 		Replayed:  e.Replayed,
 		OnFailure: lifecycle.IsExhausted(e),
 	}
-	if hasFailed := e.Attempts > 0; hasFailed {
+	if e.Attempts > 0 {
 		traced.Error = tracedError(failure)
 	}
 	data := e.Event.Data.Raw()

@@ -76,7 +76,7 @@ func (ex *Executor) mergeDuplicates(job *store.InboxEntry) (*store.InboxEntry, e
 	if err != nil {
 		return last, err
 	}
-	if hasEarlierChoice := stored.Value != checkpoint.Value; hasEarlierChoice {
+	if stored.Value != checkpoint.Value { // an earlier attempt has chosen already
 		return ex.duplicateFromCheckpoint(job, stored)
 	}
 	return last, nil

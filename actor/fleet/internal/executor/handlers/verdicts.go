@@ -218,7 +218,7 @@ func (ex *Executor) StartCallWith(carried record.Carried, name string, h *Handle
 	c.Prefix = record.PrefixOf(x)
 	span := ex.process.Observer.Span(c.Ctx)
 	// The events that s sends inherit the span of s.Event, so this makes the call their parent span.
-	if isTraced := span.Parent != ""; isTraced {
+	if span.Parent != "" {
 		s.Check(record.SetSpan(&s.Event, span))
 	}
 	return c, span

@@ -108,7 +108,7 @@ func checkName(name string) error {
 func (cp *Checkpoints) load() error {
 	cp.semaphore <- struct{}{}
 	defer func() { <-cp.semaphore }()
-	if isLoaded := cp.stored != nil; isLoaded {
+	if cp.stored != nil { // they are already loaded
 		return nil
 	}
 	rows, shelf, err := cp.read()

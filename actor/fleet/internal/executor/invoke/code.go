@@ -175,7 +175,7 @@ func Ask(ctx context.Context, add func(*effects.Step)) error {
 	}
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if hasReturned := c.step == nil; hasReturned {
+	if c.step == nil { // the code has returned
 		return fault.Permanent(errNoCode)
 	}
 	// Inside the function of a fleet.Memo, the effects belong to that Memo and are stored with its result.

@@ -79,7 +79,7 @@ func Emit[T any](ctx context.Context, value T) error {
 	// The first entry at a cursor position may be a heading that the code emits whenever it starts. A retry starts at a
 	// later position, and would emit the heading again under another key. The ledger therefore records the entry's
 	// digest, which is stored with the next cursor.
-	if isFirstAtPosition := source.Opens; isFirstAtPosition {
+	if source.Opens {
 		text, _ := json.Marshal(value) // This cannot fail, because stream.Encode has just encoded the value.
 		code.ledger.Opened(bundles.DigestOf(string(text)), code.memoOf(ctx))
 	}
@@ -223,7 +223,7 @@ func (t *Task) AwaitHandled(c *store.Commit) (store.Committed, error) {
 	e := t.emitter.Load()
 	streamEnd := hidden.Of(c).StreamEnd
 	committed, err := t.await(t.Submitted, c)
-	if hasEmitted := streamEnd > 0; !hasEmitted {
+	if streamEnd <= 0 { // nothing was emitted
 		return committed, err
 	}
 	switch {

@@ -36,7 +36,7 @@ func (t *Task) Persist(write func() error) error {
 	t.stopRetrying.Store(&cancel) // Cancel uses this to interrupt the pause below.
 	pauses := retry.Pauses()
 	for isTemporary(err) && t.Host.IsSoleHandler() {
-		if hasSlept := retry.Sleep(ctx, pauses.NextBackOff()); !hasSlept {
+		if !retry.Sleep(ctx, pauses.NextBackOff()) {
 			break
 		}
 		err = write()

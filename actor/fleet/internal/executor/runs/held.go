@@ -100,7 +100,7 @@ func (ex *executor) isForNewerCode(e *store.InboxEntry) bool {
 // delegationHasExpired reports whether e is delegated, and other programs have had delegationPeriod to take it since it
 // was sent or last held.
 func delegationHasExpired(e *store.InboxEntry) bool {
-	if isDelegated := e.Passed; !isDelegated {
+	if !e.Passed {
 		return false
 	}
 	return time.Since(e.Event.CreatedTime) > delegationPeriod &&

@@ -121,7 +121,7 @@ func (t *runTurn) Reject(e turn.Event, why error) error {
 	r, err := replies.Rejection(&e.Event, rejection.Storable(), why)
 	// The turn's own event stays in the inbox after a Save, so a later attempt might answer it differently. Its
 	// rejection therefore waits until it is final: see Save and performTurn.
-	if isOwnEvent := e.Seq == t.call.Event.Seq; isOwnEvent {
+	if e.Seq == t.call.Event.Seq { // it is the turn's own event
 		t.finalReplies = append(t.finalReplies, r)
 	} else {
 		replies.Add(&t.pending.Commit, &e.Event, r)

@@ -238,7 +238,7 @@ func (t *runTurn) joinWaitingStarts(h *runlog.Header) error {
 func (t *runTurn) EndedChildren(runningInJournal int) (ends []turn.ChildEnd, err error) {
 	s := t.pending
 	// If the turn's event is the end of a running child, package handlers has put that child's row into s.Changed.
-	if isChildEnd := len(s.Changed) > 0; isChildEnd {
+	if len(s.Changed) > 0 {
 		if ends, err = t.takeChildEnd(&s.Event); err != nil {
 			return nil, err
 		}

@@ -83,7 +83,7 @@ func (t *runTurn) handleFailedRead(look turn.Look, err error) error {
 //
 // It also sets up what Arrived returns: it asks the scheduler to ring t.bell for the next event, and sets t.nextPoll.
 func (t *runTurn) findLater(look turn.Look) (seqs []int64, isComplete bool, err error) {
-	if isFirstLook := t.bell == nil; isFirstLook {
+	if t.bell == nil { // this is the first read
 		t.bell = make(chan struct{}, 1)
 		t.lastPoll = time.Now()
 	}

@@ -182,7 +182,7 @@ func (a *Attempt) Conclude() {
 	out := &a.outcome
 	hasCommit := out.Handled > 0
 	if hasCommit {
-		if committed := a.commit(a.events[:out.Handled]); !committed {
+		if !a.commit(a.events[:out.Handled]) {
 			return
 		}
 	}
@@ -408,7 +408,7 @@ func (a *Attempt) belongsToExecution(e *store.InboxEntry) bool {
 // is written to the events' rows, so that guests see it and it survives a restart. It returns false if a request fails.
 func (a *Attempt) endBackoffs() bool {
 	upToSeq := lastSeqToWake(a.events)
-	if endsNone := upToSeq == 0; endsNone {
+	if upToSeq == 0 { // no backoff has to end
 		return true
 	}
 	a.result.RowsMayBeStale = true // The sender of the wake event may have changed the execution or its rows.

@@ -109,7 +109,7 @@ func (f Failure) countAttempt(e *store.InboxEntry, previousError string, now tim
 	isLast := f.IsLast(e)
 	goesToFallback := f.goesToFallback(e)
 	// MaxAttempts and EarlierErrors describe the original handler, so a failure of the fallback leaves them unchanged.
-	if isOriginalHandler := e.ExhaustedAfter == 0; isOriginalHandler {
+	if e.ExhaustedAfter == 0 {
 		e.MaxAttempts = f.MaxAttempts
 		e.EarlierErrors = earlierErrors(e, previousError)
 	}
@@ -165,7 +165,7 @@ func (f Failure) backoffAfter(attempt int, random float64) time.Duration {
 	}
 	wait := f.Backoff
 	for range attempt - 1 {
-		if canGrow := wait > 0 && wait < maxBackoff; !canGrow {
+		if wait <= 0 || wait >= maxBackoff {
 			break
 		}
 		wait = min(2*wait, maxBackoff)

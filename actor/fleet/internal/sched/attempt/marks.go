@@ -102,7 +102,7 @@ func (a *Attempt) markRunning() bool {
 // a.markedRows, so that several changes accumulate and clearMarks can find the row. e itself stays as it was read.
 func (a *Attempt) markRow(e *store.InboxEntry, change func(*store.InboxEntry)) error {
 	i := slices.IndexFunc(a.markedRows, func(row *store.InboxEntry) bool { return row.Seq == e.Seq })
-	if isFirstMark := i < 0; isFirstMark {
+	if i < 0 { // the row has no mark yet
 		i = len(a.markedRows)
 		a.markedRows = append(a.markedRows, new(*e))
 	}

@@ -126,7 +126,7 @@ func (f *Feed) deliverOwnSend(e *store.InboxEntry) {
 	unstoredAt := *hidden.Of(e) // when the send's request found that the execution did not exist, or nil
 	if unstoredAt != nil {
 		s := f.ownedSlotOf(e.DefinitionID, e.ExecutionID)
-		if isStillUnstored := s.lastWrittenAt.Before(*unstoredAt); isStillUnstored {
+		if s.lastWrittenAt.Before(*unstoredAt) { // the event is still not stored
 			f.sink.PutUnstored(e, *unstoredAt)
 			return
 		}

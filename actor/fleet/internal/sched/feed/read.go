@@ -141,7 +141,7 @@ func (r *Read) Perform(src Source) *Result {
 	}
 	// Rows from a server that has just taken over must not be delivered before the rollback check has seen that server.
 	// The first probe identifies it only for the rows that came in the same request.
-	if hasRowsOfLaterRequests := len(res.timedRows) > 0 || res.overdue != nil; hasRowsOfLaterRequests {
+	if len(res.timedRows) > 0 || res.overdue != nil { // some rows came in later requests
 		isServerKnown = false
 	}
 	mayHaveFailedOver := !isServerKnown && r.hasOutlastedTrust(src)

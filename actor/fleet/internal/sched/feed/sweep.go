@@ -216,7 +216,8 @@ func (f *Feed) deliverAheadOfScan(s *slot, e *store.InboxEntry, fullDefinitions 
 		return
 	}
 	// If e cancels a job, the job's start may be far back in the backlog, and has to be fetched as well.
-	if isNewInBacklog := !isDelivered && !f.isLive(s); isNewInBacklog {
+	isNewInBacklog := !isDelivered && !f.isLive(s)
+	if isNewInBacklog {
 		f.expediteCancelledJob(e)
 	}
 	f.deliverOwnedRow(s, e, mayBeStored)

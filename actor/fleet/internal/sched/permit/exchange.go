@@ -61,7 +61,7 @@ func (r *Row) applyRequest(
 	}
 	grant.Running, grant.Interval = request.Running, request.Interval
 	// Executions that can use the new permits at once no longer count as waiting.
-	if isUsableNow := grant.Wait <= 0; isUsableNow {
+	if grant.Wait <= 0 {
 		newPermits := grant.Permits - request.Keep
 		request.Waiting = max(0, request.Waiting-newPermits)
 	}

@@ -9,7 +9,6 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet/internal/data/permitdb"
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
-	"github.com/quorate/quorate/actor/fleet/internal/sched/feed"
 	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/internal/json/strictjson"
 	"github.com/quorate/quorate/internal/sql/inboxrow"
@@ -120,7 +119,7 @@ func (f *Fleet) inbox(ctx context.Context) (all []store.InboxEntry) {
 			f.t.Fatalf("fleettest: %v", err)
 		}
 		if !parked {
-			inboxrow.Sort(entries, time.Now(), feed.RowOf)
+			inboxrow.Sort(entries, time.Now(), record.RowOf)
 		}
 		all = append(all, entries...)
 	}
@@ -191,7 +190,7 @@ func (f *Fleet) onHold(e *store.InboxEntry) bool {
 	if slices.Contains(paused, e.DefinitionID) {
 		return true
 	}
-	if feed.RowOf(e).Class <= inboxrow.Urgent { // a suspension holds neither replays nor cancels
+	if record.RowOf(e).Class <= inboxrow.Urgent { // a suspension holds neither replays nor cancels
 		return false
 	}
 	x, err := f.Store().Sync().Load(f.t.Context(), e.ExecutionID)

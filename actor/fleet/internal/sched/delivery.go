@@ -197,7 +197,7 @@ func (c *Core) dropGuest(d *definition, id string) {
 // addEvent adds e to the queue of m, with the facts that scheduling needs, and returns its class. It keeps the row
 // itself only if a task can rely on that copy and there is memory for it.
 func (c *Core) addEvent(m *mailbox, e *store.InboxEntry, stale bool) inboxrow.Class {
-	row := feed.RowOf(e)
+	row := record.RowOf(e)
 	info := eventInfo{generation: m.generation, digest: digestOf(e), delegated: e.Passed}
 	info.crashScore = uint8(min(e.Crashes, math.MaxUint8))
 	info.staysWithOwner = m.slot.def.staysWithOwner(e)
@@ -257,7 +257,7 @@ func (c *Core) removeEvent(m *mailbox, seq int64) bool {
 // next event queues behind the mailboxes that are already waiting.
 func (c *Core) removeGoneEvents(m *mailbox, seqs []int64) {
 	for _, seq := range seqs {
-		c.feed.MarkGone(seq) // Otherwise a read in flight could deliver the event again.
+		c.feed.MarkGone(seq)       // Otherwise a read in flight could deliver the event again.
 		if c.removeEvent(m, seq) { // it was queued
 			m.position.since = c.now.UnixMicro()
 		}

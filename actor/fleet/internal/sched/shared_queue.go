@@ -5,6 +5,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/actor/fleet/internal/sched/feed"
 	"github.com/quorate/quorate/internal/sql/inboxrow"
 	"github.com/quorate/quorate/store"
@@ -254,7 +255,7 @@ func (c *Core) hasLiveRunningNote(e *store.InboxEntry) bool {
 // enqueueGuest puts a delegated event of another process's slot into the shared queue. It skips an event that is not
 // due or seems to run elsewhere. A later poll delivers that event again if it is still delegated.
 func (c *Core) enqueueGuest(d *definition, e *store.InboxEntry) {
-	if c.seemsToRunElsewhere(e) || !feed.RowOf(e).Due(c.now) {
+	if c.seemsToRunElsewhere(e) || !record.RowOf(e).Due(c.now) {
 		return
 	}
 	c.deliver(d.guests, e, notStale)

@@ -56,7 +56,7 @@ func (w *worker) checkGuests(guests []*task) {
 // hasUrgentEvent reports whether rows has a wake event, a request to cancel or a replayed event for the execution id.
 func hasUrgentEvent(rows []store.InboxEntry, id string) bool {
 	return slices.ContainsFunc(rows, func(e store.InboxEntry) bool {
-		return e.ExecutionID == id && feed.RowOf(&e).Class <= inboxrow.Urgent
+		return e.ExecutionID == id && record.RowOf(&e).Class <= inboxrow.Urgent
 	})
 }
 
@@ -87,7 +87,7 @@ func (t *task) finishGuestCheck(load *actor.Future[*store.Execution], mayHaveUrg
 // number, to have the event's hung handler abandoned. In other wake events the field is 0, which matches no event.
 func givenUpIn(rows []store.InboxEntry) (seqs []int64) {
 	for i := range rows {
-		if e := &rows[i]; feed.RowOf(e).Class == inboxrow.Wake {
+		if e := &rows[i]; record.RowOf(e).Class == inboxrow.Wake {
 			seqs = append(seqs, record.WakeIn(e).GivenUp)
 		}
 	}

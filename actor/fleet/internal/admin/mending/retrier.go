@@ -8,7 +8,6 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/actor/fleet/internal/format/runlog"
-	"github.com/quorate/quorate/actor/fleet/internal/sched/feed"
 	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/internal/sql/jobrows"
 	"github.com/quorate/quorate/store"
@@ -113,7 +112,7 @@ func (r *Retrier) checkIsIdle(ctx context.Context, x *store.Execution) error {
 	if err != nil || next == nil {
 		return err
 	}
-	if !next.Parked && feed.RowOf(next).Due(time.Now()) {
+	if !next.Parked && record.RowOf(next).Due(time.Now()) {
 		return refusal{x.ID, "retried", laterJobRuns}
 	}
 	return nil

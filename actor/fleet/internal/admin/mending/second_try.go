@@ -13,7 +13,6 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/format/runlog"
 	"github.com/quorate/quorate/actor/fleet/internal/process"
 	"github.com/quorate/quorate/actor/fleet/internal/rules/lifecycle"
-	"github.com/quorate/quorate/actor/fleet/internal/sched/feed"
 	"github.com/quorate/quorate/actor/fleet/internal/tables"
 	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/internal/sql/inboxrow"
@@ -120,7 +119,7 @@ func (s *Subject) dueEvents() []*store.InboxEntry {
 			due = append(due, *e)
 		}
 	}
-	inboxrow.Sort(due, now, feed.RowOf)
+	inboxrow.Sort(due, now, record.RowOf)
 	events := make([]*store.InboxEntry, len(due))
 	for i := range due {
 		events[i] = &due[i]

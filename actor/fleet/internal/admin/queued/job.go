@@ -7,7 +7,6 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/actor/fleet/internal/rules/lifecycle"
-	"github.com/quorate/quorate/actor/fleet/internal/sched/feed"
 	"github.com/quorate/quorate/internal/sql/inboxrow"
 	"github.com/quorate/quorate/store"
 )
@@ -75,6 +74,6 @@ func (r Reader) nextJob(ctx context.Context, definition, id string, x *store.Exe
 		waiting = append(waiting, *plain)
 	}
 	now := time.Now()
-	inboxrow.Sort(waiting, now, feed.RowOf)
+	inboxrow.Sort(waiting, now, record.RowOf)
 	return lifecycle.NextJob(definition, x, slices.Concat(waiting, parked), now), nil
 }

@@ -9,7 +9,6 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/process"
 	"github.com/quorate/quorate/actor/fleet/internal/report/timeline"
 	"github.com/quorate/quorate/actor/fleet/internal/rules/lifecycle"
-	"github.com/quorate/quorate/actor/fleet/internal/sched/feed"
 	"github.com/quorate/quorate/internal/base/errortext"
 	"github.com/quorate/quorate/internal/sql/inboxrow"
 	"github.com/quorate/quorate/store"
@@ -148,7 +147,7 @@ func tracedDueTime(e *store.InboxEntry) time.Time {
 		return time.Time{}
 	}
 	// Since is when the event was created or fell due, whichever is later.
-	due := time.UnixMicro(feed.RowOf(e).Since)
+	due := time.UnixMicro(record.RowOf(e).Since)
 	isRealTime := due.After(inboxrow.DelegatedAt) && due.Before(record.LastDue)
 	if !isRealTime {
 		return time.Time{}

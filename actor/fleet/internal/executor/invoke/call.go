@@ -11,7 +11,6 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/process"
 	"github.com/quorate/quorate/actor/fleet/internal/rules/fault"
 	"github.com/quorate/quorate/actor/fleet/internal/sched"
-	"github.com/quorate/quorate/actor/fleet/internal/sched/feed"
 	"github.com/quorate/quorate/internal/sql/inboxrow"
 	"github.com/quorate/quorate/store"
 )
@@ -97,7 +96,7 @@ func (c *Call) beginObserving(handler string, carried record.Carried) {
 	c.observed.First = isFirstAttempt
 	// The time in the queue is reported only for a first attempt. It is unknown if the row's due time has been replaced
 	// with a marker, such as that of a delegated event.
-	queuedSince := time.UnixMicro(feed.RowOf(e).Since)
+	queuedSince := time.UnixMicro(record.RowOf(e).Since)
 	isRealTime := queuedSince.After(inboxrow.DelegatedAt)
 	if isFirstAttempt && isRealTime {
 		c.observed.Waited = max(0, c.Began.Sub(queuedSince))

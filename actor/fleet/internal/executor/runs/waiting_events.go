@@ -9,7 +9,6 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/actor/fleet/internal/rules/fault"
 	"github.com/quorate/quorate/actor/fleet/internal/rules/lifecycle"
-	"github.com/quorate/quorate/actor/fleet/internal/sched/feed"
 	"github.com/quorate/quorate/internal/base/bell"
 	"github.com/quorate/quorate/internal/sql/inboxrow"
 	"github.com/quorate/quorate/store"
@@ -58,7 +57,7 @@ func (t *runTurn) Later(look turn.Look) (events []turn.Event, isComplete bool, e
 		if err != nil {
 			return nil, false, t.handleFailedRead(look, err)
 		}
-		inboxrow.Sort(rows, time.Now(), feed.RowOf)
+		inboxrow.Sort(rows, time.Now(), record.RowOf)
 		events = t.eventsForFunction(rows)
 		isComplete = isComplete && !more
 	}

@@ -5,7 +5,6 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
-	"github.com/quorate/quorate/actor/fleet/internal/sched/feed"
 	"github.com/quorate/quorate/internal/sql/inboxrow"
 	"github.com/quorate/quorate/store"
 )
@@ -196,7 +195,7 @@ func sentBefore(x *store.Execution, e *store.InboxEntry) bool {
 func needsTurn(w record.Wake) bool { return !w.Handled && w.CancelledUpTo == 0 }
 
 // IsUrgent reports whether an event has priority.
-func IsUrgent(e *store.InboxEntry) bool { return feed.RowOf(e).Class <= inboxrow.Urgent }
+func IsUrgent(e *store.InboxEntry) bool { return record.RowOf(e).Class <= inboxrow.Urgent }
 
 // IsExhausted reports whether an event's handler was given up, so that the event now goes to OnFailure.
 func IsExhausted(e *store.InboxEntry) bool { return e.ExhaustedAfter > 0 }

@@ -286,7 +286,7 @@ func (a *Attempt) loadEventsAndState(batch []sched.Event) bool {
 // isDue reports whether e may be handled now. It reads the clock only for an event with a due time or a backoff.
 func (a *Attempt) isDue(e *store.InboxEntry) bool {
 	isImmediate := e.At.IsZero() && e.RetryAt.IsZero()
-	return isImmediate || feed.RowOf(e).Due(a.Host.Now())
+	return isImmediate || record.RowOf(e).Due(a.Host.Now())
 }
 
 // cutBatch returns the longest prefix of events that one task may handle. An event that was tried before, is delegated
@@ -418,7 +418,7 @@ func (a *Attempt) endBackoffs() bool {
 	}
 	for _, e := range candidates {
 		now := a.Host.Now()
-		isInBackoff := !feed.RowOf(e).Due(now)
+		isInBackoff := !record.RowOf(e).Due(now)
 		// A replay gives an event a new sequence number, which may be above upToSeq although the event was sent
 		// earlier.
 		isWoken := e.Seq <= upToSeq || e.Replayed

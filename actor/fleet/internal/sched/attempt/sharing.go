@@ -118,7 +118,7 @@ func (a *Attempt) readUrgentAndDelegated() ([]store.InboxEntry, error) {
 		return nil, err
 	}
 	rows = slices.DeleteFunc(rows, func(e store.InboxEntry) bool {
-		return !a.belongsToExecution(&e) || feed.RowOf(&e).Class == inboxrow.Wake
+		return !a.belongsToExecution(&e) || record.RowOf(&e).Class == inboxrow.Wake
 	})
 	for i := range rows {
 		if rows[i].Passed {
@@ -126,7 +126,7 @@ func (a *Attempt) readUrgentAndDelegated() ([]store.InboxEntry, error) {
 		}
 	}
 	a.hasListedDelegated = true
-	inboxrow.Sort(rows, a.Host.Now(), feed.RowOf)
+	inboxrow.Sort(rows, a.Host.Now(), record.RowOf)
 	return rows, nil
 }
 

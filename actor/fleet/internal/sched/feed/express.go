@@ -59,7 +59,7 @@ func (f *Feed) canOvertake(definition string) bool {
 // start ahead of the backlog, so that the scheduler can drop the start and tell the job's caller at once. If a page of
 // fetches is already queued, the start is left to the backlog.
 func (f *Feed) expediteCancelledJob(e *store.InboxEntry) {
-	cancelsJob := f.Jobs[e.DefinitionID] && RowOf(e).Class == inboxrow.Cancel
+	cancelsJob := f.Jobs[e.DefinitionID] && record.RowOf(e).Class == inboxrow.Cancel
 	isQueueFull := len(f.express.toFetch) >= f.Page
 	if cancelsJob && !isQueueFull {
 		f.express.toFetch = append(f.express.toFetch, refOf(e))

@@ -116,18 +116,9 @@ func refOf(e *store.InboxEntry) Ref {
 	return Ref{Seq: e.Seq, Definition: e.DefinitionID, Execution: e.ExecutionID}
 }
 
-// RowOf returns the class and times that determine an entry's place among the events of its execution.
-func RowOf(e *store.InboxEntry) inboxrow.Row {
-	return inboxrow.Columns{
-		Seq: e.Seq, Kind: e.Event.Kind, Created: e.Event.CreatedTime, At: e.At, RetryAt: e.RetryAt,
-		Attempts: e.Attempts, Crashes: e.Crashes, Delegated: e.Passed, Replayed: e.Replayed,
-		Replaceable: e.Attempts > 0 && record.IsReplaceable(&e.Event),
-	}.Row()
-}
-
 // isDelayedBeyond reports whether e is a delayed row that falls due, or was sent, after the given time.
 func isDelayedBeyond(e *store.InboxEntry, unixMicro int64) bool {
-	row := RowOf(e)
+	row := record.RowOf(e)
 	return row.Class == inboxrow.Delayed && row.Since > unixMicro
 }
 

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/internal/sql/inboxrow"
 	"github.com/quorate/quorate/store"
 )
@@ -241,7 +242,7 @@ func (f *Feed) finishTimerPage(now time.Time, res *Result) {
 }
 
 // precedesDelayedRows reports whether e is an urgent, tried or delegated row, which its execution handles first.
-func precedesDelayedRows(e *store.InboxEntry) bool { return RowOf(e).Class < inboxrow.Delayed }
+func precedesDelayedRows(e *store.InboxEntry) bool { return record.RowOf(e).Class < inboxrow.Delayed }
 
 // countRereadPage makes one more future pass skip old rows, if the page just read was full and had only old rows. Old
 // rows are those that were due before the previous pass began, so that reading them again is wasted work.

@@ -26,7 +26,7 @@ type missingTried struct {
 // mayEndBackoffs reports whether e is a wake event that can end backoffs. A wake event that only reports removed rows
 // cannot.
 func mayEndBackoffs(e *store.InboxEntry) bool {
-	if RowOf(e).Class != inboxrow.Wake {
+	if record.RowOf(e).Class != inboxrow.Wake {
 		return false
 	}
 	wake := record.WakeIn(e)
@@ -49,7 +49,7 @@ func addTriedRows(src Source, rows []store.InboxEntry) ([]store.InboxEntry, miss
 	tried, err := src.Inbox(store.InboxQuery{Seqs: seqs, Limit: len(seqs)})
 	yielding := make(map[executionKey][]int64)
 	for _, e := range tried {
-		if RowOf(&e).Yields {
+		if record.RowOf(&e).Yields {
 			// This row must wait for its execution's other rows, which only the scan finds.
 			key := executionOf(&e)
 			yielding[key] = append(yielding[key], e.Seq)

@@ -13,6 +13,7 @@ import (
 
 	"github.com/quorate/quorate/actor"
 	"github.com/quorate/quorate/actor/fleet/internal/data/source"
+	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/actor/fleet/internal/sched/feed"
 	"github.com/quorate/quorate/client"
 	"github.com/quorate/quorate/client/rqlitetest"
@@ -91,7 +92,7 @@ func compare(t *testing.T, from engine.Source) {
 
 func describe(rows []store.InboxEntry) (texts []string) {
 	for _, e := range rows {
-		texts = append(texts, fmt.Sprint(feed.RowOf(&e), e.Event.ID, e.Attempts, e.Crashes, e.Passed, e.Replayed, e.ExhaustedAfter))
+		texts = append(texts, fmt.Sprint(record.RowOf(&e), e.Event.ID, e.Attempts, e.Crashes, e.Passed, e.Replayed, e.ExhaustedAfter))
 	}
 	return texts
 }

@@ -19,7 +19,7 @@ func (c connection) Prioritized(definitions []string, now time.Time, limit int) 
 			room := limit
 			for i := range d.rows {
 				e := &d.rows[i].InboxEntry
-				isListed := !e.Parked && record.PriorityOf(&e.Event).Or(0) == level && feed.RowOf(e).Due(now)
+				isListed := !e.Parked && record.PriorityOf(&e.Event).Or(0) == level && record.RowOf(e).Due(now)
 				if isListed && slices.Contains(definitions, e.DefinitionID) && room > 0 {
 					found = append(found, feed.Ref{Seq: e.Seq, Definition: e.DefinitionID, Execution: e.ExecutionID})
 					room--

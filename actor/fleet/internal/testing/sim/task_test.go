@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/actor/fleet/internal/sched"
 	"github.com/quorate/quorate/actor/fleet/internal/sched/attempt"
 	"github.com/quorate/quorate/actor/fleet/internal/sched/feed"
@@ -307,7 +308,7 @@ func (t *task) Handle(events []*store.InboxEntry) (out attempt.Outcome) {
 			return out
 		case e.Event.Kind == inboxrow.WakeKind, t.next.status.Finished():
 			t.strays++
-		case t.next.status == store.StatusSuspended && feed.RowOf(e).Class > inboxrow.Urgent:
+		case t.next.status == store.StatusSuspended && record.RowOf(e).Class > inboxrow.Urgent:
 			out.Suspended = true
 		case t.Housekeeping:
 			out.NeedsWorker = i == 0

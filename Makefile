@@ -51,19 +51,22 @@ help: ## Show this help
 	@grep -hE '^[a-z-]+:.*##' $(MAKEFILE_LIST) | awk -F ':.*## ' '{printf "  %-18s %s\n", $$1, $$2}'
 
 .PHONY: demo
-demo: ## Drive some thousand orders through three processes, kill one, and verify the result
+demo: ## Run orders through three processes, and kill one of them
 	$(GO) run ./examples/fleet
 
+# PICTURES=docs writes the manual's pictures instead, with chromium.
 .PHONY: web-ui
-web-ui: ## Serve the web UI with a day of a shop to click through; PICTURES=docs writes the manual's pictures instead, with chromium
+web-ui: ## Serve the web UI with sample data
 	cd actor/fleet/monitor && $(GO) test -count 1 -timeout 0 -v -run '^TestShowcase$$' $(if $(PICTURES),-pictures $(abspath $(PICTURES)),-serve)
 
+# It needs rqlited on PATH or in RQLITED.
 .PHONY: cluster
-cluster: ## Start three nodes of rqlite from the rqlited on PATH or in RQLITED, and print their URL
+cluster: ## Start three rqlite nodes, and print their URL
 	@$(GO) run ./examples/cluster
 
+# The race detector needs a C compiler. RQLITED adds real clusters, and QUORATE_POSTGRES_URL a server.
 .PHONY: test
-test: ## Run go test ./... in every module, with the race detector if there is a C compiler; RQLITED=/path/to/rqlited adds real clusters, QUORATE_POSTGRES_URL a server
+test: ## Test every module, with the race detector
 	@if [ -z "$$RQLITED" ] && ! command -v rqlited >/dev/null 2>&1; then \
 		echo "note: no rqlited on PATH or in RQLITED, so tests on real clusters are skipped; set RQLITED=/path/to/rqlited to run them"; fi
 	@if [ -z "$$QUORATE_POSTGRES_URL" ]; then \
@@ -74,28 +77,30 @@ test: ## Run go test ./... in every module, with the race detector if there is a
 	@$(MAKE) --no-print-directory test-nested
 
 .PHONY: test-nested
-test-nested: ## Run the tests of the nested modules
+test-nested: ## Test the nested modules
 	@$(call IN_NESTED,$(GO) test $$race $${race:+$(PLAIN_SQLITE) $(NOT_INLINED)} ./...)
 
+# It needs Debian's postgresql, or PGBIN.
 .PHONY: test-postgres
-test-postgres: ## The same with a private PostgreSQL (needs Debian's postgresql, or PGBIN)
+test-postgres: ## Run make test with a private PostgreSQL server
 	@server=$$(.ci/postgres quick) && eval "$$server" && trap '.ci/postgres stop' EXIT && $(MAKE) test
 
 .PHONY: test-all
-test-all: ## Run go test ./... with every test, each at its small size
+test-all: ## Run every test, including the slow ones, at its small size
 	QUORATE_ALL=1 $(GO) test -timeout 60m -skip '$(ALONE)' $(SLOWEST) ./...
 	QUORATE_ALL=1 $(GO) test -p 1 -run '$(ALONE)' ./bench/chaosfleet ./bench/cost
 
 .PHONY: test-long
-test-long: ## The same with each test at its full size
+test-long: ## Run every test at its full size
 	QUORATE_LONG=1 $(MAKE) --no-print-directory test-all
 
+# A test that repeats itself for each engine runs only on SQLite.
 .PHONY: test-race
-test-race: ## Run the tests of the fleet, the store and the engines with the race detector; a test that repeats itself for each engine runs on SQLite
+test-race: ## Test the fleet, the store and the engines with the race detector
 	$(GO) test -race $(PLAIN_SQLITE) $(NOT_INLINED) -timeout 30m -skip '$(OTHER_ENGINES)' $(RACED)
 
 .PHONY: lint
-lint: ## Check formatting, vet, staticcheck and the workflows
+lint: ## Run gofmt, vet, staticcheck and quoratevet
 	@out=$$(gofmt -l .); if [ -n "$$out" ]; then echo "gofmt would change:"; echo "$$out"; exit 1; fi
 	$(GO) vet ./...
 	@dir=$$(mktemp -d); trap 'rm -rf "$$dir"' EXIT; set -e; GOBIN=$$dir $(GO) install honnef.co/go/tools/cmd/staticcheck@$(STATICCHECK_VERSION); \
@@ -107,21 +112,24 @@ lint: ## Check formatting, vet, staticcheck and the workflows
 		[ -z "$$packages" ] || { echo "quoratevet in $$module"; "$$dir/quoratevet" -shallow $$packages; } ); done
 
 .PHONY: vet-platforms
-vet-platforms: ## Vet the library and the CLI for macOS and Windows, and check the types of all packages for 32-bit Linux
+vet-platforms: ## Vet for macOS and Windows, and check types for 32-bit Linux
 	@dir=$$(mktemp -d); trap 'rm -rf "$$dir"' EXIT; set -ex; $(GO) build -o "$$dir" ./internal/testing/sourcevet; \
 	CGO_ENABLED=0 GOOS=darwin GOARCH=arm64 "$$dir/sourcevet" $(SHIPPED); \
 	CGO_ENABLED=0 GOOS=windows GOARCH=amd64 "$$dir/sourcevet" $(SHIPPED); \
 	CGO_ENABLED=0 GOOS=linux GOARCH=386 "$$dir/sourcevet" -types ./...
 
+# It compares the API, commands and behaviour with the newest release, and upgrades the databases of all releases.
+# QUORATE_COMPARE=EARLIER..LATER chooses other commits.
 .PHONY: compat
-compat: ## Compare the API, commands and behaviour with the newest release, and upgrade the databases of all releases; QUORATE_COMPARE=EARLIER..LATER chooses other commits
+compat: ## Check compatibility with earlier releases
 	GO=$(GO) .ci/api
 	$(GO) test -run . ./internal/testing/compat ./examples/order
 	$(GO) test -run '^TestCompat' ./internal/sql/schemafiles ./actor/fleet/cli
 	QUORATE_LONG=1 $(GO) test -count 1 -timeout 20m -run '^TestCompat(Behaviour|Newest)' ./actor/fleet/internal/testing/metamorphic ./actor/fleet/internal/testing/commands ./internal/testing/compat
 
+# It needs RQLITED, QUORATE_POSTGRES_URL and pg_dump.
 .PHONY: baseline
-baseline: ## Record this tree as the release RELEASE, for make compat (needs RQLITED, QUORATE_POSTGRES_URL and pg_dump)
+baseline: ## Record this tree as the release RELEASE, for make compat
 	@test -n "$(RELEASE)" && test -n "$$QUORATE_POSTGRES_URL" || { echo "set RELEASE and QUORATE_POSTGRES_URL"; exit 2; }
 	test ! -e internal/testing/compat/testdata/$(RELEASE)
 	GO=$(GO) .ci/api record $(RELEASE)
@@ -130,7 +138,7 @@ baseline: ## Record this tree as the release RELEASE, for make compat (needs RQL
 		sed -i.old '/^$$/,$$d' breaks.txt && sed -i.old 's/Newest = ".*"/Newest = "$(RELEASE)"/' release.go && rm *.old
 
 .PHONY: vuln
-vuln: ## Look for known vulnerabilities in what the code uses
+vuln: ## Check the dependencies for known vulnerabilities
 	@dir=$$(mktemp -d); trap 'rm -rf "$$dir"' EXIT; limit=$$(command -v timeout >/dev/null && echo timeout 300); code=0; \
 	{ GOBIN=$$dir $$limit $(GO) install golang.org/x/vuln/cmd/govulncheck@$(GOVULNCHECK_VERSION) && \
 		$$limit "$$dir/govulncheck" ./...; } >"$$dir/out" 2>&1 || code=$$?; \
@@ -139,8 +147,9 @@ vuln: ## Look for known vulnerabilities in what the code uses
 	*) echo "note: known vulnerabilities were not looked for: govulncheck or its database cannot be reached";; \
 	esac
 
+# docs/benchmarks.md describes this target and the other benchmarks. Most of them take flags in ARGS.
 .PHONY: bench
-bench: ## Compare the asynchronous with the synchronous store on SQLite, and on rqlite also with bare tables, at a steady rate, in YCSB and under overload: real nodes if there is an rqlited, else simulated ones at a distance
+bench: ## Compare the asynchronous store with synchronous clients
 	$(GO) run ./bench -engine sqlite -mode sync-pool,raw-batch,actor -op commit,load -callers 1,256 -duration 1500ms
 	@command -v "$${RQLITED:-rqlited}" >/dev/null 2>&1 || echo "note: no rqlited on PATH or in RQLITED, so the nodes are simulated, and so is their distance"
 	$(GO) run ./bench -engine rqlite -node-rtt 0,20ms -limit-reads -mode bare,sync-pool,actor,channel -op commit,load -callers 1,32,256,1024 -best -duration 2s -rounds 2 -warmup 200ms
@@ -148,51 +157,59 @@ bench: ## Compare the asynchronous with the synchronous store on SQLite, and on 
 	$(GO) run ./bench -engine rqlite -node-rtt 20ms -limit-reads -mode bare,sync-pool,actor,actor-try -op overload-commit,overload-load -max-batch 16 -in-flight 2 -callers 32 -duration 2s -rounds 1
 	$(GO) run ./bench -engine rqlite -node-rtt 20ms -limit-reads -mode bare,actor -op latency-commit,latency-load,latency-list -callers 64 -duration 6s -rounds 2 -warmup 700ms
 
+# ARGS=-update rewrites the table that the counts are compared with.
 .PHONY: bench-calls
-bench-calls: ## Count the requests and round trips of every public call, alone and 1,000 at once, and compare them with the table (ARGS=-update writes it)
+bench-calls: ## Count the requests and round trips of every public call
 	QUORATE_LONG=1 $(GO) test ./bench/calls -count 1 -v $(ARGS)
 
 .PHONY: peers
-peers: ## Compare with River and DBOS on SQLite and PostgreSQL, a private one without QUORATE_POSTGRES_URL; RQLITED, RESTATE_SERVER and TEMPORAL add those (ARGS=flags)
+peers: ## Compare jobs with River, and workflows with DBOS
 	@if [ -z "$$QUORATE_POSTGRES_URL" ] && server=$$(.ci/postgres start); then \
 		eval "$$server"; trap '.ci/postgres stop' EXIT; trap 'exit 1' INT TERM; fi; \
 	$(GO) run -C bench/peers -tags "sqlite$${RESTATE_SERVER:+,restate}$${TEMPORAL:+,temporal}" . $(ARGS)
 
-.PHONY: line
-line: ## Slow jobs in four processes beside River and an ideal queue, or with ARGS=-backlog an urgent job's wait (QUORATE_POSTGRES_URL and RQLITED add those)
+# QUORATE_POSTGRES_URL and RQLITED add those engines.
+.PHONY: bench-waits
+bench-waits: ## Compare how long slow jobs wait with River and an ideal queue
 	$(GO) run -C bench/peers ./line $(ARGS)
 
-.PHONY: against
-against: ## Measure quick jobs with the commit RELEASE and with this tree in turn, near and at 20 ms (needs QUORATE_POSTGRES_URL; ARGS=flags of peers)
+# It needs QUORATE_POSTGRES_URL. ARGS takes the flags of bench/peers.
+.PHONY: compare-jobs
+compare-jobs: ## Compare the speed of jobs with the commit RELEASE
 	GO=$(GO) bench/peers/against.sh "$(RELEASE)" $(ARGS)
 
+# QUORATE_POSTGRES_URL adds PostgreSQL. ARGS=-instructions needs valgrind.
 .PHONY: cost
-cost: ## Count what a job, a step and a commit allocate in bulk, and a single job and workflow, and fail above 3 % more than with the newest release (QUORATE_POSTGRES_URL adds that; ARGS=-instructions needs valgrind)
+cost: ## Compare allocations with the newest release
 	QUORATE_LONG=1 $(GO) test ./bench/cost -count 1 -timeout 0 -v -run '^TestCost$$' $(ARGS)
 
-.PHONY: nodes
-nodes: ## Measure what a fleet costs three nodes of rqlite, with the commit RELEASE and with this tree in turn (needs rqlited; ARGS=flags of nodes)
+# It needs rqlited. ARGS takes the flags of bench/nodes.
+.PHONY: compare-rqlite
+compare-rqlite: ## Compare the load on rqlite's nodes with the commit RELEASE
 	GO=$(GO) bench/nodes/against.sh "$(RELEASE)" $(ARGS)
 
 .PHONY: bench-once
-bench-once: ## Run the Go benchmarks once, but for those that take minutes
+bench-once: ## Run each quick Go benchmark once
 	$(GO) test -run '^$$' -bench . -benchtime 1x -short \
 		$$(for dir in $$($(GO) list -f '{{.Dir}}' ./...); do grep -qs '^func Benchmark' $$dir/*_test.go && echo $$dir; done)
 
+# It needs RQLITED. Like the other chaos targets, it takes flags in ARGS.
 .PHONY: chaos
-chaos: ## Break a cluster under load for a minute and check the history (RQLITED, ARGS=flags)
+chaos: ## Break an rqlite cluster under load, and check the history
 	$(GO) run ./bench/chaos -duration 1m $(ARGS)
 
 .PHONY: chaos-coordination
-chaos-coordination: ## Stop and kill processes that fight for locks, and check that none is held twice
+chaos-coordination: ## Kill processes that compete for locks, and check exclusion
 	$(GO) run ./bench/chaoscoord -duration 1m $(ARGS)
 
 .PHONY: chaos-fleet
-chaos-fleet: ## Kill, stop and cut off processes that run a fleet, and check that each event takes effect once and in order
+chaos-fleet: ## Kill and cut off workers, and check that events apply once
 	$(GO) run ./bench/chaosfleet -duration 1m $(ARGS)
 
+# Seeds start at FROM. SEEDS, or a time such as FOR=10m, sizes the scheduler's simulation. The other sizes are STORMS (runs
+# of the whole fleet), EDITS (changed workflows), LOADS (on the store), SCRIPTS (compared with the model) and PROGRAMS (generated).
 .PHONY: simulate
-simulate: ## Simulate the scheduler with SEEDS (default 10000) seeds from FROM on, or FOR a time such as 10m; then run the whole fleet through STORMS (100) seeds, compare it with its model in SCRIPTS (2000), deploy EDITS (500) changed workflows, and disturb PROGRAMS (500) generated programs and LOADS (1000) loads on the store
+simulate: ## Run the seeded simulations at a large size
 	$(GO) test ./actor/fleet/internal/testing/sim -count 1 -timeout 0 -v -run Seeds -from $${FROM:-1} -seeds $${SEEDS:-10000} -for $${FOR:-0}
 	QUORATE_LONG=1 $(GO) test ./actor/fleet/internal/testing/jobstest -count 1 -timeout 0 -run JobsInAStorm -from $${FROM:-1} -seeds $${STORMS:-100}
 	QUORATE_LONG=1 $(GO) test ./actor/fleet/flow -count 1 -timeout 0 -run 'MarkerInAnyPosition|EditedCodeSideBySide' -flow.seeds $${EDITS:-500}
@@ -200,12 +217,13 @@ simulate: ## Simulate the scheduler with SEEDS (default 10000) seeds from FROM o
 	$(GO) test ./actor/fleet/internal/testing/model -count 1 -timeout 0 -run Seeds -from $${FROM:-1} -seeds $${SCRIPTS:-2000}
 	$(GO) test ./actor/fleet/internal/testing/metamorphic -count 1 -timeout 0 -run 'Seeds|TestVersion|TestEdit|TestOutage|TestRenamed' -from $${FROM:-1} -seeds $${PROGRAMS:-500}
 
+# FAULTS is a pattern for their names.
 .PHONY: simulate-faults
-simulate-faults: ## Put known faults into the fleet, one at a time, and see the simulation find each; FAULTS is a pattern for their names
+simulate-faults: ## Plant known faults, and check that the simulation finds each
 	$(GO) test ./actor/fleet/internal/testing/sim -count 1 -timeout 0 -v -run 'Faults/($(FAULTS))' -mutate
 
 .PHONY: fuzz
-fuzz: ## Fuzz every decoder, FUZZTIME (default 10s) each
+fuzz: ## Fuzz each decoder for FUZZTIME (default 10s)
 	@set -e; for pkg in $$($(GO) list ./...); do \
 		for f in $$($(GO) test -list '^Fuzz' $$pkg | grep '^Fuzz' || true); do \
 			echo "fuzz $$pkg $$f"; $(GO) test -run '^$$' -fuzz "^$$f\$$" -fuzztime $${FUZZTIME:-10s} -fuzzminimizetime 1x $$pkg; \

@@ -1,4 +1,4 @@
-// Command line measures in real time how long jobs wait. Run it with "make line" in the root of the repository.
+// Command line measures in real time how long jobs wait. Run it with "make bench-waits" in the root of the repository.
 //
 // By default four processes of two workers get slow jobs, and their waits are set beside those of River and of an ideal
 // queue. All rows run side by side, since they mostly sleep. With -backlog, an urgent job follows a flood of quick ones.

@@ -72,7 +72,7 @@ func SpawnAs[S, In, Out any](s *Step[S], child *Method[In, Out], id string, in I
 // Running returns the number of children that have not ended. To wait for all children, check in the
 // [OnChild] handler whether Running is 0.
 func (s step) Running() (n int) {
-	s.to.CatchUp()
+	s.to.ApplyRestored()
 	return s.to.Running()
 }
 
@@ -84,7 +84,7 @@ func (s step) Running() (n int) {
 // database read fails. The fleet recovers the panic and runs the handler again once the database responds.
 // This does not count as an attempt.
 func (s step) Children() []Child {
-	s.to.CatchUp()
+	s.to.ApplyRestored()
 	rows, err := s.to.Family.All(s.to.Changed)
 	if err != nil {
 		s.to.Err = err

@@ -113,7 +113,7 @@ func (f *Fleet) readRun(ctx context.Context, x *store.Execution) (*storedRun, er
 
 func (r *storedRun) journal(limit int) *Journal {
 	kept := r.header.ByRelevance(r.entries)[:min(limit, len(r.entries))]
-	slices.SortFunc(kept, func(a, b *runlog.Entry) int { return a.Place - b.Place })
+	slices.SortFunc(kept, func(a, b *runlog.Entry) int { return a.Index - b.Index })
 	j := &Journal{Version: r.header.Version, Entries: make([]JournalEntry, len(kept)), Omitted: len(r.entries) - len(kept)}
 	for i, e := range kept {
 		j.Entries[i] = r.entry(e)
@@ -132,21 +132,21 @@ func (r *storedRun) entry(e *runlog.Entry) JournalEntry {
 		}
 		return time.UnixMicro(micros).UTC()
 	}
-	out := JournalEntry{Index: e.Place, Name: e.Name, Kind: string(e.Kind), State: string(e.State),
+	out := JournalEntry{Index: e.Index, Name: e.Name, Kind: string(e.Kind), State: string(e.State),
 		Began: at(e.Began), Ended: at(e.Ended), Attempts: e.Attempts, Child: e.Child, Value: e.Value}
 	if e.Error != nil {
 		out.Error = e.Error.Text
 	}
 	cursors := maps.Clone(e.Cursors)
 	delete(cursors, record.SendsCursor)
-	delete(cursors, record.KeptByCursors)
+	delete(cursors, record.SavedRequestsCursor)
 	if len(cursors) > 0 {
 		out.Value, _ = json.Marshal(cursors) // they were read from JSON
 	}
 	switch {
 	case e.IsUnusedUndo():
 		out.State = "registered"
-	case e.Withdrawn && e.State == runlog.Failed, e.IsCancelledChild:
+	case e.CancelledByFunction && e.State == runlog.Failed, e.IsCancelledChild:
 		out.State = "cancelled"
 	case e.Open() && r.x.Status.Finished():
 		out.State = "abandoned"

@@ -222,8 +222,8 @@ func (m *machine) reject(e turn.Event, why error) error {
 func (m *machine) noteDecided(e turn.Event) {
 	if e.Event.ID != m.eventID {
 		m.turn.Inbox.Take(e)
-	} else if m.header.Holding == "" {
-		m.header.Holding = m.eventID
+	} else if m.header.EventInProgress == "" {
+		m.header.EventInProgress = m.eventID
 	}
 	m.unsaved = true
 }

@@ -65,7 +65,7 @@ func (m *machine) claimForThisBuild() {
 	}
 }
 
-func (m *machine) isFromThisBuild(e *runlog.Entry) bool { return e.Place >= m.header.BuildFrom }
+func (m *machine) isFromThisBuild(e *runlog.Entry) bool { return e.Index >= m.header.BuildFrom }
 
 // outsideSteps is the explanation in errors and logs for a function that is not deterministic.
 const outsideSteps = "the function depends on something that is not in its journal, such as the order of a map, a clock or a flag"

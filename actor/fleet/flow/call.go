@@ -165,7 +165,7 @@ func (m *machine) sendRequest(o *operation) error {
 func (m *machine) takeReply(e turn.Event) {
 	if call := m.log.calls[record.RepliedCall(&e.Event)]; call != nil {
 		m.endCall(call, replies.Sent(&e.Event))
-		if !call.Withdrawn {
+		if !call.CancelledByFunction {
 			call.Ended = arrival(e)
 		}
 	}
@@ -176,7 +176,7 @@ func (m *machine) takeReply(e turn.Event) {
 func (m *machine) endCall(call *runlog.Entry, r replies.Result) {
 	// The function has cancelled the future, whose error is already recorded. Record only that the call can no longer
 	// take effect.
-	if call.Withdrawn {
+	if call.CancelledByFunction {
 		m.log.markCallSettled(call)
 		return
 	}

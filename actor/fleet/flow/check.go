@@ -176,7 +176,7 @@ func (w *workflow) check(ctx context.Context, id string) (Finding, error) {
 	m.run.unwind()
 	for _, e := range m.log.entries[len(entries):] {
 		wouldRun := isStep(e) && e.Kind != runlog.Undo && e.State != runlog.Cancelled
-		if e.Skips > 0 && wouldRun {
+		if e.LastUnreached > 0 && wouldRun {
 			found.Anew = append(found.Anew, e.Name)
 		}
 	}

@@ -56,7 +56,7 @@ func (m *machine) continueAsNew() error {
 	// The key prefix is derived from Start. Using the old prefix as Start gives the new journal its own keys.
 	h := runlog.Header{Start: strings.TrimSuffix(m.keyPrefix, "/"), Entries: len(next.entries), Wake: time.Now().UnixMicro()}
 	m.setVersion(&h)
-	h.Mail, h.Holding, h.Position = old.Mail, old.Holding, old.Position
+	h.Mail, h.EventInProgress, h.Position = old.Mail, old.EventInProgress, old.Position
 	// This machine still has the old journal. Clearing the stamp prevents it from staying in memory.
 	m.header.Stamp = ""
 	return m.turn.Journal.Continue(h, next.takeChanged())

@@ -60,8 +60,8 @@ func (r *Run) addEffect(kind runlog.Kind, name string, add func(*effects.Step)) 
 	}
 	r.require(string(kind), o.Name, err)
 	m.log.succeed(o.Entry, nil)
-	if omitsIfRefused && kind == runlog.Exec && m.header.Dispensable == runlog.NoEffects {
-		m.header.Dispensable = group
+	if omitsIfRefused && kind == runlog.Exec && m.header.OmitsIfRefused == runlog.NoEffects {
+		m.header.OmitsIfRefused = group
 	}
 }
 
@@ -90,7 +90,7 @@ func (r *Run) effectsGroup() runlog.Effects {
 	if r.sawCancel {
 		return runlog.AllEffects
 	}
-	hasOwnError := last != nil && !last.Withdrawn && last.Error != nil
+	hasOwnError := last != nil && !last.CancelledByFunction && last.Error != nil
 	if hasOwnError && errors.Is(last.Error, ErrCancelled) {
 		return runlog.AllEffects
 	}

@@ -124,7 +124,7 @@ func (m *machine) launch() error {
 func (m *machine) startAttempt(o *operation, isParallel bool) {
 	x := runningAttempt{scope: m.takeScope()}
 	x.ctx = &stepContext{Context: x.scope.ctx, step: o, outcomes: m.outcomes, over: make(chan struct{}), cursors: o.Cursors}
-	key, nth := m.keyPrefix+o.KeySuffix(), o.Attempts-o.Forgiven+1
+	key, nth := m.keyPrefix+o.KeySuffix(), o.Attempts-o.AttemptsBeforeRetry+1
 	within := m.turn.Steps.Attempt(runlog.BaseName(o.Name), key, nth)
 	if isParallel {
 		cancel := x.scope.cancel
@@ -302,7 +302,7 @@ func (m *machine) record(o outcome) {
 		}
 		e.Attempts++
 		m.log.succeed(e, o.value)
-	case e.Withdrawn:
+	case e.CancelledByFunction:
 		m.log.fail(e, errFutureCancelled())
 	case o.interrupted:
 		m.log.set(e, runlog.Waiting)
@@ -345,8 +345,8 @@ func (r *Run) hasLost(o *operation) bool {
 
 // countFailure records a failed attempt in e, and returns the entry's next state: Waiting, Parked or Failed.
 func countFailure(e *runlog.Entry, p attempt.Policy, f attempt.Failure) runlog.State {
-	next := f.NextRow(store.InboxEntry{Attempts: e.Attempts - e.Forgiven}, time.Now(), rand.Float64())
-	e.Attempts = e.Forgiven + next.Attempts
+	next := f.NextRow(store.InboxEntry{Attempts: e.Attempts - e.AttemptsBeforeRetry}, time.Now(), rand.Float64())
+	e.Attempts = e.AttemptsBeforeRetry + next.Attempts
 	if f.Kind != attempt.Snooze {
 		e.Error = runlog.NewError(f.Err)
 	}

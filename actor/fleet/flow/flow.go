@@ -168,9 +168,9 @@ func checkStartInput[T any](text json.RawMessage) error {
 // read decodes an entry's value, and returns an error if a field seems to have been renamed since the value was stored.
 //
 // A step's result was written by the workflow's own type, so its text shows which fields that type had. So does a typed
-// payload, whose entry has [runlog.Entry.Fitted] from the beginning. Any other value from outside the run may never
-// have had the type's fields. So the first read of such a value records the type's fields in the entry, for later reads
-// to compare, and only warns of a mismatch. The exception is the result of a child or call, which is an error if
+// payload, whose entry has [runlog.Entry.MatchedType] from the beginning. Any other value from outside the run may
+// never have had the type's fields. So the first read of such a value records the type's fields in the entry, for later
+// reads to compare, and only warns of a mismatch. The exception is the result of a child or call, which is an error if
 // [statejson.CheckKnown] refuses it.
 func read[T any](r *Run, e *runlog.Entry) (value T, err error) {
 	t, text := reflect.TypeFor[T](), string(e.Value)
@@ -179,7 +179,7 @@ func read[T any](r *Run, e *runlog.Entry) (value T, err error) {
 	}
 	renamed := statejson.CheckRenamedSince(text, t, e.Declared)
 	fieldsAreKnown := e.Kind == runlog.Step || e.Declared != nil
-	if fieldsAreKnown || e.Fitted && renamed != nil {
+	if fieldsAreKnown || e.MatchedType && renamed != nil {
 		return value, renamed
 	}
 	if renamed != nil && isRequest(e) {
@@ -202,8 +202,8 @@ const maxDeclared = 200
 // [statejson.Declared], and is nil if the value shows those fields by itself.
 func (l *journal) noteFields(e *runlog.Entry, declared []string) {
 	switch {
-	case declared == nil && !e.Fitted:
-		e.Fitted = true
+	case declared == nil && !e.MatchedType:
+		e.MatchedType = true
 		l.touch(e)
 	case declared != nil && len(declared) <= maxDeclared:
 		e.Declared = declared

@@ -109,8 +109,8 @@ func (f *Future[T]) Cancel() {
 	if !r.enter() || r.dry || !o.Open() {
 		return
 	}
-	m, again := r.m, o.Withdrawn
-	o.Withdrawn = true
+	m, again := r.m, o.CancelledByFunction
+	o.CancelledByFunction = true
 	switch x, executes := m.executing[o.Entry]; {
 	case executes:
 		x.cancel(errStepCancelled)

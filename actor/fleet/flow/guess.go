@@ -32,12 +32,12 @@ func (r *Run) isCatchingUp() bool {
 	if !hasDisplay || o == nil || o.Kind != runlog.Step {
 		return false
 	}
-	if o.Skips == 0 || r.lastUnreached() == 0 {
+	if o.LastUnreached == 0 || r.lastUnreached() == 0 {
 		return false
 	}
 	// The unreached steps may instead have been removed from the code. In that case the run is making new progress.
 	ahead := r.reachable()
-	return slices.ContainsFunc(r.m.log.entries[:o.Skips+1], func(e *runlog.Entry) bool {
+	return slices.ContainsFunc(r.m.log.entries[:o.LastUnreached+1], func(e *runlog.Entry) bool {
 		return isStep(e) && r.declared[e.Name] == nil && ahead[e.Name] != nil
 	})
 }
@@ -67,8 +67,8 @@ func (r *Run) reportSkip(next string) {
 	}
 	m.skipReported = true
 	wasReported := slices.ContainsFunc(m.log.entries, func(e *runlog.Entry) bool {
-		skipsInThisBuild := e.Skips > 0 && m.isFromThisBuild(e)
-		return isStep(e) && (e.Skips == index || skipsInThisBuild)
+		skipsInThisBuild := e.LastUnreached > 0 && m.isFromThisBuild(e)
+		return isStep(e) && (e.LastUnreached == index || skipsInThisBuild)
 	})
 	if wasReported || m.hasReturned() {
 		return

@@ -21,7 +21,7 @@ func hasEffect(e *runlog.Entry) bool {
 	case runlog.Receive, runlog.Answer, runlog.Exec, runlog.Publish:
 		return e.State == runlog.Done
 	}
-	retriedByOperator := e.Open() && e.Forgiven > 0
+	retriedByOperator := e.Open() && e.AttemptsBeforeRetry > 0
 	return isRequest(e) || e.Kind == runlog.Step && !retriedByOperator
 }
 
@@ -33,7 +33,7 @@ func (r *Run) checkEnd() {
 	}
 	var dropped *runlog.Entry // the first entry that a deployment has removed from the code
 	for _, e := range r.m.log.entries[:r.lastUnreached()+1] {
-		isOpenFinally := e.Final && e.Open() && e.Forgiven == 0
+		isOpenFinally := e.Final && e.Open() && e.AttemptsBeforeRetry == 0
 		if isOpenFinally && r.declared[e.Name] == nil {
 			r.abort(errLacksFinally(e))
 		}
@@ -46,7 +46,7 @@ func (r *Run) checkEnd() {
 		}
 	}
 	for _, o := range r.trail {
-		addedBehind := dropped != nil && o.Skips > dropped.Place && o.Place > dropped.Place
+		addedBehind := dropped != nil && o.LastUnreached > dropped.Index && o.Index > dropped.Index
 		if addedBehind && hasEffect(o.Entry) {
 			r.m.turn.Worker.Warn("a step may have been renamed without a marker", fmt.Errorf("the run has executed both %q, which the code lacks, and %q, which was added behind it", dropped.Name, o.Name))
 			return

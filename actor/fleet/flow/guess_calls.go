@@ -24,12 +24,12 @@ func (m *machine) partitionCalls(calls []*runlog.Entry) (withdrawn, left []*runl
 	paths = append(paths, m.dryRun(nil, nil))
 	for _, call := range calls {
 		followsUndo := slices.ContainsFunc(undos, func(undo *runlog.Entry) bool {
-			wasAddedAbove := undo.Skips >= call.Place
-			return undo.Place < call.Place || wasAddedAbove
+			wasAddedAbove := undo.LastUnreached >= call.Index
+			return undo.Index < call.Index || wasAddedAbove
 		})
 		isAwaited := slices.ContainsFunc(paths, func(r *Run) bool { return r.hasAwaited(call) })
 		// If another run waits for this one, that run's Undo precedes all these calls. So when in doubt, withdraw them.
-		isSentAndForgotten := seesTheEnd && !call.Withdrawn
+		isSentAndForgotten := seesTheEnd && !call.CancelledByFunction
 		mayFollowCallersUndo := m.turn.Calls.ServesAnother() && !isSentAndForgotten
 		if followsUndo || isAwaited || mayFollowCallersUndo {
 			withdrawn = append(withdrawn, call)

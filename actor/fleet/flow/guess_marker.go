@@ -76,7 +76,7 @@ func (r *Run) decideMarker(marker *runlog.Entry) {
 		marker.After = r.lastStepBefore(from)
 	}
 	marker.Value = strconv.AppendBool(nil, !passed)
-	marker.OtherWay = r.m.otherBranchSteps(marker)
+	marker.OtherBranch = r.m.otherBranchSteps(marker)
 	r.m.log.succeed(marker, marker.Value)
 }
 
@@ -132,25 +132,25 @@ func (r *Run) oldBranchFrom(marker *runlog.Entry) (index int, passed bool) {
 			}
 			// The scout may have taken a wrong path, so an effect counts as removed only if it came before the marker.
 			if ahead[e.Name] != nil || hasEffect(e) && !r.hasLeftBehind(e) {
-				return e.Place, true
+				return e.Index, true
 			}
 		}
 	}
-	return marker.Place, r.m.hasReturned()
+	return marker.Index, r.m.hasReturned()
 }
 
 // hasLeftBehind reports whether the function has reached a step that followed e in the code that stored both.
 func (r *Run) hasLeftBehind(e *runlog.Entry) bool {
 	return slices.ContainsFunc(r.trail, func(o *operation) bool {
-		return isStep(o.Entry) && o.Skips < e.Place && e.Place < o.Place
+		return isStep(o.Entry) && o.LastUnreached < e.Index && e.Index < o.Index
 	})
 }
 
 // lastStepBefore returns the highest journal index below limit of a step that the function has reached, or 0.
 func (r *Run) lastStepBefore(limit int) (index int) {
 	for _, o := range r.trail {
-		if isStep(o.Entry) && o.Place < limit {
-			index = max(index, o.Place)
+		if isStep(o.Entry) && o.Index < limit {
+			index = max(index, o.Index)
 		}
 	}
 	return index
@@ -176,7 +176,7 @@ func (r *Run) lacksMarker(marker *runlog.Entry) bool {
 // dry run enters the other branch. Code that has only the other branch would enter it.
 func (r *Run) mayBeAboveMarker(marker *runlog.Entry) bool {
 	after, known := r.m.branchAfter(marker)
-	if !known || len(marker.OtherWay) == 0 {
+	if !known || len(marker.OtherBranch) == 0 {
 		return false
 	}
 	var last *runlog.Entry
@@ -188,7 +188,7 @@ func (r *Run) mayBeAboveMarker(marker *runlog.Entry) bool {
 	if last == nil || r.declared[last.Name] != nil || r.mayReach(last) {
 		return false
 	}
-	isInOtherBranch := func(name string) bool { return slices.Contains(marker.OtherWay, runlog.BaseName(name)) }
+	isInOtherBranch := func(name string) bool { return slices.Contains(marker.OtherBranch, runlog.BaseName(name)) }
 	return !slices.ContainsFunc(r.m.predictPaths(""), func(predicted *Run) bool {
 		return slices.ContainsFunc(predicted.scout.newSteps, isInOtherBranch) || slices.ContainsFunc(slices.Collect(maps.Keys(predicted.declared)), isInOtherBranch)
 	})
@@ -254,7 +254,7 @@ func (r *Run) reachesMarkerLate(marker *runlog.Entry) bool {
 	}
 	for _, o := range ahead {
 		comesFirstNow := isStep(o.Entry) && o.index < asked.index
-		if comesFirstNow && r.m.preceded(marker, o.Entry) && o.Skips == 0 {
+		if comesFirstNow && r.m.preceded(marker, o.Entry) && o.LastUnreached == 0 {
 			return true
 		}
 	}
@@ -284,11 +284,11 @@ func (r *Run) checkBranches() {
 // false for a false marker from release 0.3, which did not record that index.
 func (m *machine) branchAfter(marker *runlog.Entry) (index int, known bool) {
 	if isTrue(marker) {
-		return marker.Place, true
+		return marker.Index, true
 	}
 	// A marker that is false was added after the steps of the old branch.
-	index = min(max(marker.After, 0), marker.Place)
-	if index == marker.Place-1 && m.log.entries[index].Skips > 0 {
+	index = min(max(marker.After, 0), marker.Index)
+	if index == marker.Index-1 && m.log.entries[index].LastUnreached > 0 {
 		// Release 0.4 named the step before the marker, even if that too was added after the old branch.
 		index = 0
 	}
@@ -319,8 +319,8 @@ func (r *Run) reviseMarker(marker *runlog.Entry) {
 	lacksFewer := no.scout.added < yes.scout.added && r.m.knowsOrder(marker)
 	if more > 0 || more == 0 && lacksFewer {
 		marker.Value = []byte("false")
-		marker.After = r.lastStepBefore(marker.Place)
-		marker.OtherWay = nil
+		marker.After = r.lastStepBefore(marker.Index)
+		marker.OtherBranch = nil
 	}
 	marker.Missed = false
 	r.ahead, r.aheadFilled = nil, nil

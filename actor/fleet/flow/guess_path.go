@@ -15,9 +15,9 @@ import (
 //
 // The remaining "mail" would get the result of the removed one, so the run is parked.
 //
-// Each entry records the latest entry that the code had not reached when it was added ([runlog.Entry.Skips]). That
-// distinguishes a step which was added at the top from a step that has moved. Release 0.3 did not record it, so its
-// entries are not checked.
+// Each entry records the latest entry that the code had not reached when it was added ([runlog.Entry.LastUnreached]).
+// That distinguishes a step which was added at the top from a step that has moved. Release 0.3 did not record it, so
+// its entries are not checked.
 
 // site identifies a point in the code, by a hash of the call stack.
 type site uint64
@@ -46,7 +46,7 @@ func (m *machine) preceded(a, b *runlog.Entry) bool {
 	if a == nil || b == nil {
 		return false
 	}
-	return m.knowsOrder(b) && b.Skips < a.Place && a.Place < b.Place
+	return m.knowsOrder(b) && b.LastUnreached < a.Index && a.Index < b.Index
 }
 
 // isLandmark reports whether the positions of other operations can be compared with o. An Undo is no landmark, because
@@ -61,7 +61,7 @@ func (r *Run) checkPosition(u use, e *runlog.Entry, stack *callStack) position {
 		return p
 	}
 	if e != nil {
-		r.disordered, r.furthest = r.disordered || e.Place < r.furthest, max(r.furthest, e.Place)
+		r.disordered, r.furthest = r.disordered || e.Index < r.furthest, max(r.furthest, e.Index)
 	}
 	if u.kind == runlog.Sleep || u.kind == runlog.First || u.kind == runlog.Undo { // these uses are interchangeable
 		return p
@@ -117,9 +117,9 @@ func (r *Run) checkGap(u use, e *runlog.Entry, at site) (reordered bool) {
 // keepsGap reports whether all steps that the journal has between two uses of a name are still between them. Otherwise
 // the uses may have moved together with their steps, as a question does with its answer. e may be nil.
 func (r *Run) keepsGap(before *operation, e *runlog.Entry) bool {
-	gap := r.m.log.entries[before.Place+1:]
+	gap := r.m.log.entries[before.Index+1:]
 	if e != nil {
-		gap = r.m.log.entries[before.Place+1 : max(before.Place+1, e.Place)]
+		gap = r.m.log.entries[before.Index+1 : max(before.Index+1, e.Index)]
 	}
 	return !slices.ContainsFunc(gap, func(x *runlog.Entry) bool {
 		now := r.declared[x.Name]
@@ -147,7 +147,7 @@ func (r *Run) mayBeginIteration() bool {
 func (r *Run) checkLastUse(u use, e *runlog.Entry, at site) {
 	next := r.m.log.named[u.plus(1).entryName()]
 	hasLaterUse := next != nil && next.Kind == u.kind
-	if e == nil || e.Place == r.furthest || !hasLaterUse {
+	if e == nil || e.Index == r.furthest || !hasLaterUse {
 		return
 	}
 	if r.sites[at] == manyNames || r.reachable()[next.Name] != nil {

@@ -94,7 +94,7 @@ func (s *scout) skips(o *operation) bool {
 	if s.foresees() && lacksMessage {
 		s.receive(o)
 	}
-	addedBehind := o.Skips > 0 && o.run.lastUnreached() >= o.Skips
+	addedBehind := o.LastUnreached > 0 && o.run.lastUnreached() >= o.LastUnreached
 	if o.State == runlog.Done {
 		return s.usesNonZeroValues && addedBehind && o.Kind != runlog.First
 	}

@@ -33,7 +33,7 @@ func (s *undoSearch) skips(o *operation, hasResult bool) bool {
 	if s == nil || len(s.missing) == 0 {
 		return false
 	}
-	failedLater := o.State == runlog.Failed && o.Place >= s.missing[0].Place
+	failedLater := o.State == runlog.Failed && o.Index >= s.missing[0].Index
 	if o.State != runlog.Cancelled && !failedLater {
 		return false
 	}

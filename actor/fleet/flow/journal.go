@@ -93,13 +93,13 @@ func (l *journal) measure(e *runlog.Entry) int {
 			size += len(typed.Value)
 		}
 	}
-	l.bytes += size - l.sizes[e.Place]
-	l.sizes[e.Place] = size
+	l.bytes += size - l.sizes[e.Index]
+	l.sizes[e.Index] = size
 	return size
 }
 
 func (l *journal) add(e *runlog.Entry) *runlog.Entry {
-	e.Place, e.State, e.Began = len(l.entries), runlog.Waiting, cmp.Or(e.Began, time.Now().UnixMicro())
+	e.Index, e.State, e.Began = len(l.entries), runlog.Waiting, cmp.Or(e.Began, time.Now().UnixMicro())
 	l.index(e)
 	l.set(e, runlog.Waiting)
 	return e
@@ -148,7 +148,7 @@ func (l *journal) nextOrder() int {
 
 // resetAttempts reopens a step, and gives it all its attempts again.
 func (l *journal) resetAttempts(e *runlog.Entry) {
-	e.Forgiven, e.Due, e.Ended = e.Attempts, 0, 0
+	e.AttemptsBeforeRetry, e.Due, e.Ended = e.Attempts, 0, 0
 	l.set(e, runlog.Waiting)
 }
 
@@ -156,7 +156,7 @@ func (l *journal) resetAttempts(e *runlog.Entry) {
 func (l *journal) takeChanged() []*runlog.Entry {
 	changed := l.changed
 	l.changed, l.changedBytes = nil, 0
-	slices.SortFunc(changed, func(a, b *runlog.Entry) int { return a.Place - b.Place })
+	slices.SortFunc(changed, func(a, b *runlog.Entry) int { return a.Index - b.Index })
 	return slices.Compact(changed)
 }
 
@@ -165,7 +165,7 @@ func (l *journal) touch(e *runlog.Entry) { l.set(e, e.State) }
 
 // neighbour returns the nearest step of any kind before (-1) or after (1) a marker, or nil.
 func (l *journal) neighbour(marker *runlog.Entry, direction int) *runlog.Entry {
-	for i := marker.Place + direction; i > 0 && i < len(l.entries); i += direction {
+	for i := marker.Index + direction; i > 0 && i < len(l.entries); i += direction {
 		if e := l.entries[i]; e.Kind != runlog.Message && e.Kind != runlog.Change {
 			return e
 		}

@@ -136,8 +136,8 @@ func (m *machine) take(events []turn.Event) error {
 			return err
 		}
 		m.turn.Inbox.Take(e)
-		if m.header.Holding == e.Event.ID {
-			m.header.Holding = ""
+		if m.header.EventInProgress == e.Event.ID {
+			m.header.EventInProgress = ""
 		}
 		m.unsaved = true
 		if err := m.saveIfLarge(); err != nil {

@@ -47,14 +47,14 @@ func (r *Run) muteReplay() {
 
 // unmuteAtStep is called when the function reaches an entry.
 func (r *Run) unmuteAtStep(o *operation) {
-	if o.Place == r.logging.lastStored {
+	if o.Index == r.logging.lastStored {
 		r.logging.isMuted.Store(false)
 	}
 }
 
 // unmuteAfterWait is called when the function gets past an entry for which it may have paused earlier.
 func (r *Run) unmuteAfterWait(o *operation) {
-	wasLastPause := o.Place == r.m.header.LoggedUpTo && !o.isDetached && !r.m.header.LoggedAll
+	wasLastPause := o.Index == r.m.header.LoggedUpTo && !o.isDetached && !r.m.header.LoggedAll
 	if wasLastPause && !r.isRehearsal() {
 		r.logging.isMuted.Store(false)
 	}
@@ -68,7 +68,7 @@ func (r *Run) noteLoggedUpTo(o *operation) {
 	r.logging.isMuted.Store(false)
 	r.m.header.LoggedUpTo, r.m.header.LoggedAll = 0, false
 	if r.logging.isUsed.Load() {
-		r.m.header.LoggedUpTo = o.Place
+		r.m.header.LoggedUpTo = o.Index
 	}
 }
 

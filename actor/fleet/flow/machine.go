@@ -196,10 +196,10 @@ func (m *machine) deliver(e turn.Event) error {
 		if err := m.takeMessage(e); err != nil {
 			return err
 		}
-		m.header.Holding = cmp.Or(m.header.Holding, m.eventID)
+		m.header.EventInProgress = cmp.Or(m.header.EventInProgress, m.eventID)
 	case turn.Asked:
 		if !m.isAlreadyTaken(e) && !m.takeCall(e) {
-			m.header.Holding = cmp.Or(m.header.Holding, m.eventID)
+			m.header.EventInProgress = cmp.Or(m.header.EventInProgress, m.eventID)
 		}
 	case turn.Replied:
 		m.takeReply(e)
@@ -232,7 +232,7 @@ func (m *machine) deliver(e turn.Event) error {
 // isAlreadyTaken reports whether an interrupted turn has already taken e, although the journal does not show that, for
 // example because the run has continued as new.
 func (m *machine) isAlreadyTaken(e turn.Event) bool {
-	return e.Event.ID == m.header.Holding && m.log.arrived[[2]string{e.Event.Kind, e.Event.ID}] == nil
+	return e.Event.ID == m.header.EventInProgress && m.log.arrived[[2]string{e.Event.Kind, e.Event.ID}] == nil
 }
 
 func (m *machine) takeMessage(e turn.Event) error {
@@ -314,13 +314,13 @@ func (m *machine) drive() error {
 func (m *machine) endTurnWaiting() error {
 	wake := m.nextWake()
 	until := m.deferQuestionsUntil(wake)
-	if until != m.header.HeldUntil { // all deferred questions must be due at the same time, which preserves their order
+	if until != m.header.DeferredUntil { // all deferred questions must be due at the same time, which preserves their order
 		if err := m.recallDeferredQuestions(); err != nil {
 			return err
 		}
 	}
 	if m.isOwnCallWaiting() {
-		m.header.HeldUntil = until
+		m.header.DeferredUntil = until
 	}
 	m.header.Wake, m.header.Awaits = wake, m.awaitedChildren()
 	m.header.Stamp = m.stampIfWorthKeeping()
@@ -416,14 +416,14 @@ func (m *machine) wait() error {
 func (m *machine) currentHeader() runlog.Header {
 	m.header.Entries, m.header.Position = len(m.log.entries), m.currentPosition()
 	h := m.header
-	m.header.Dispensable = runlog.NoEffects // it applies to one commit only
+	m.header.OmitsIfRefused = runlog.NoEffects // it applies to one commit only
 	return h
 }
 
 // lastHeader returns the header for the turn's last commit, which removes the turn's event from the inbox.
 func (m *machine) lastHeader() runlog.Header {
-	if m.header.Holding == m.eventID {
-		m.header.Holding = ""
+	if m.header.EventInProgress == m.eventID {
+		m.header.EventInProgress = ""
 	}
 	return m.currentHeader()
 }

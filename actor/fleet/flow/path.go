@@ -51,8 +51,8 @@ func (r *Run) lastUnreached() int {
 	return r.unreached
 }
 
-// knowsOrder reports whether e has a reliable [runlog.Entry.Skips]. Entries from release 0.3 do not.
-func (m *machine) knowsOrder(e *runlog.Entry) bool { return e.Place >= m.header.OrderFrom }
+// knowsOrder reports whether e has a reliable [runlog.Entry.LastUnreached]. Entries from release 0.3 do not.
+func (m *machine) knowsOrder(e *runlog.Entry) bool { return e.Index >= m.header.OrderFrom }
 
 // firstUnreached returns the first step or true marker that the function has not reached, or nil.
 func (r *Run) firstUnreached() *runlog.Entry {

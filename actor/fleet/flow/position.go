@@ -38,7 +38,7 @@ func (m *machine) currentPosition() record.Position {
 		return p
 	}
 	p := record.Position{Step: runlog.BaseName(at.Name), State: record.StepStates[rank], Since: time.UnixMicro(at.Began)}
-	p.Failed, p.Left = at.Attempts-at.Forgiven, max(0, at.policy.MaxAttempts-at.Attempts+at.Forgiven)
+	p.Failed, p.Left = at.Attempts-at.AttemptsBeforeRetry, max(0, at.policy.MaxAttempts-at.Attempts+at.AttemptsBeforeRetry)
 	if p.State == record.StepHung {
 		p.Error = ignoresTimeout(at)
 	} else if at.Error != nil {
@@ -57,7 +57,7 @@ func (m *machine) stateOf(o *operation) record.StepState {
 		return record.StepReceiving
 	case isRequest(o.Entry):
 		return record.StepAwaiting
-	case o.Attempts > o.Forgiven:
+	case o.Attempts > o.AttemptsBeforeRetry:
 		return record.StepRetrying
 	case o.Kind == runlog.Sleep, o.Due != 0:
 		return record.StepSleeping

@@ -79,7 +79,7 @@ func (c *stepContext) Cursor(name string) (string, bool) {
 }
 
 func (c *stepContext) Kept() json.RawMessage {
-	text, _ := c.Cursor(record.KeptByCursors)
+	text, _ := c.Cursor(record.SavedRequestsCursor)
 	return json.RawMessage(text)
 }
 
@@ -103,7 +103,7 @@ func (m *machine) saveCursor(r *report) error {
 	next := map[string]json.RawMessage{}
 	maps.Copy(next, e.Cursors)
 	next[r.name] = json.RawMessage(r.text)
-	next[record.KeptByCursors] = r.kept
+	next[record.SavedRequestsCursor] = r.kept
 	if err := checkSize(sizeOfCursors(next)); err != nil {
 		r.stored <- fleet.Permanent(err)
 		return nil
@@ -131,7 +131,7 @@ func (m *machine) refuseCursor(r *report) {
 
 func sizeOfCursors(cursors map[string]json.RawMessage) (size int) {
 	for name, text := range cursors {
-		if name != record.KeptByCursors { // that cursor has its own limit
+		if name != record.SavedRequestsCursor { // that cursor has its own limit
 			size += len(name) + len(text)
 		}
 	}

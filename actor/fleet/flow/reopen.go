@@ -17,15 +17,15 @@ func (m *machine) indexesToReopen() (indexes []int) {
 	}
 	for name, o := range r.declared {
 		isAbandonedCall := o.Kind == runlog.Call && o.State == runlog.Cancelled && o.Event != ""
-		isCancelledCandidate := o.IsCancelledChild && o.raced && !o.Withdrawn
+		isCancelledCandidate := o.IsCancelledChild && o.raced && !o.CancelledByFunction
 		isWait := o.Kind == runlog.Sleep || o.Kind == runlog.Receive
 		wasCancelledByFailure := o.State == runlog.Cancelled && (!o.raced || isWait)
 		switch {
 		case isAbandonedCall, isCancelledCandidate:
 			return nil
-		case o.Withdrawn:
+		case o.CancelledByFunction:
 		case r.mayRepeatChild(o), r.mayRepeat(name), wasCancelledByFailure:
-			indexes = append(indexes, o.Place)
+			indexes = append(indexes, o.Index)
 		}
 	}
 	slices.Sort(indexes)
@@ -36,7 +36,7 @@ func (m *machine) indexesToReopen() (indexes []int) {
 func (r *Run) mayRepeatChild(o *operation) bool {
 	hasFailed := o.Kind == runlog.Child && o.State == runlog.Failed && o.Child != ""
 	isLastSeen := o.seenAt == 0 || o.seenAt == len(r.declared)
-	return hasFailed && isLastSeen && !o.raced && !o.Withdrawn
+	return hasFailed && isLastSeen && !o.raced && !o.CancelledByFunction
 }
 
 // continueAfterReopen reverts the failure's display in the first turn after an operator has reopened the entries in

@@ -322,7 +322,7 @@ func (r *Run) add(kind runlog.Kind, name string) *runlog.Entry {
 		m.header.Build = ""
 		r.require(string(kind), name, m.log.errFull())
 	}
-	e := m.log.add(&runlog.Entry{Kind: kind, Name: name, Skips: r.lastUnreached()})
+	e := m.log.add(&runlog.Entry{Kind: kind, Name: name, LastUnreached: r.lastUnreached()})
 	// A step that a deployment has added must not block the path to the compensations.
 	catchesUp := kind == runlog.Step && !r.sawCancel && len(r.undos) < m.log.undos
 	startsWhileClosing := runsWhileClosing(kind) || kind == runlog.Change || catchesUp

@@ -65,8 +65,8 @@ func (r *Run) requirePlace(u use, e *runlog.Entry) {
 	if u.kind == runlog.Change {
 		return
 	}
-	isInOrder := e == r.firstUnreached() && e.Place > r.furthest
-	r.furthest = max(r.furthest, e.Place)
+	isInOrder := e == r.firstUnreached() && e.Index > r.furthest
+	r.furthest = max(r.furthest, e.Index)
 	if isInOrder {
 		return
 	}

@@ -39,9 +39,9 @@ func voidOf(keyPrefix string, step *runlog.Entry, mayContinue bool) stream.Void 
 	v := stream.Void{Key: keyPrefix + step.KeySuffix()}
 	cursors := maps.Clone(step.Cursors)
 	delete(cursors, record.SendsCursor)
-	delete(cursors, record.KeptByCursors)
+	delete(cursors, record.SavedRequestsCursor)
 	if mayContinue && len(cursors) > 0 {
-		v.FromPage = invoke.OpenPage(step.Cursors[record.KeptByCursors])
+		v.FromPage = invoke.OpenPage(step.Cursors[record.SavedRequestsCursor])
 	}
 	return v
 }

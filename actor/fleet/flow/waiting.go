@@ -80,12 +80,12 @@ func (m *machine) hasCallsToDecide() bool {
 // mayHaveCall reports whether a call that was sent before an answer's timeout may still have to be decided.
 func (m *machine) mayHaveCall(answer *operation) bool {
 	firstIsInTime := len(m.waiting) > 0 && arrival(m.waiting[0]) <= answer.Due
-	return firstIsInTime || m.header.HeldUntil != 0 || len(m.log.unread[answer.to.Kind]) > 0
+	return firstIsInTime || m.header.DeferredUntil != 0 || len(m.log.unread[answer.to.Kind]) > 0
 }
 
 // recallDeferredQuestions makes the deferred calls of questions due again.
 func (m *machine) recallDeferredQuestions() error {
-	until := m.header.HeldUntil
+	until := m.header.DeferredUntil
 	if until == 0 {
 		return nil
 	}
@@ -97,7 +97,7 @@ func (m *machine) recallDeferredQuestions() error {
 			return err
 		}
 	}
-	m.header.HeldUntil = 0
+	m.header.DeferredUntil = 0
 	m.deliveredUpTo = 0 // the recalled calls are not delivered yet
 	return nil
 }

@@ -35,7 +35,7 @@ func (m *machine) withdrawCalls() error {
 		return nil
 	}
 	for _, call := range left { // AwaitsCalls covers every unanswered call, so end the ones that are not withdrawn
-		if call.Withdrawn {
+		if call.CancelledByFunction {
 			m.log.markCallSettled(call)
 		} else {
 			m.log.end(call, runlog.Cancelled)
@@ -51,7 +51,7 @@ func (m *machine) withdrawCalls() error {
 
 // unansweredCalls returns the calls that may yet take effect, in the journal's order.
 func (m *machine) unansweredCalls() []*runlog.Entry {
-	return slices.SortedFunc(maps.Values(m.log.calls), func(a, b *runlog.Entry) int { return a.Place - b.Place })
+	return slices.SortedFunc(maps.Values(m.log.calls), func(a, b *runlog.Entry) int { return a.Index - b.Index })
 }
 
 // awaitedCalls returns the calls whose replies the run waits for, in the journal's order.

@@ -101,7 +101,7 @@ func (r *request) readProducers(v *one) (p producers, err error) {
 	for _, e := range entries {
 		if e.Kind == runlog.Call {
 			p.ofCalls[replies.EventID(e.Event)] = e.Definition
-			p.ofEntries[e.Place] = e.Definition
+			p.ofEntries[e.Index] = e.Definition
 		}
 	}
 	p.ofChildren, err = r.definitionsOfChildren(v)

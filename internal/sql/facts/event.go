@@ -29,8 +29,9 @@ func SQLIsOfKind(d engine.Dialect, q, kind string) string {
 
 // SQLIsWithdrawn tells that an event was cancelled with its execution. Its row may stay until it is due.
 //
-// In Go that is record.IsWithdrawn, which decides what is handled. It also knows the events that were sent again under
-// another number, or whose transaction was open at the cancellation. Those differ only until a worker has come to them.
+// In Go that is record.IsCancelledEvent, which decides what is handled. It also knows the events that were sent again
+// under another number, or whose transaction was open at the cancellation. Those differ only until a worker has come to
+// them.
 func SQLIsWithdrawn(d engine.Dialect, q string) string {
 	upTo := SQLNumber(d, "w.data", "history", inboxrow.Withdrawn)
 	isLeftToOnFailure := q + `.exhausted_after>0 AND NOT ` + SQLIsFinished("w") + ` AND ` + inHistory(d, "w", inboxrow.LastFailure)

@@ -14,7 +14,7 @@ import (
 
 // Spawn starts a child.
 func (s *Step) Spawn(definition string, data any) (id string) {
-	s.CatchUp()
+	s.ApplyRestored()
 	if id, found := s.duplicateChild(definition, "", data); found {
 		return id
 	}
@@ -34,11 +34,11 @@ func (s *Step) childID(start *store.Event) string {
 
 func (s *Step) startChild(definition, id string, p record.Parent, e store.Event) {
 	s.Check(record.NameParent(&e, p))
-	s.Check(record.MarkBehalf(&e, s.chosenBy()))
+	s.Check(record.SetSendersParent(&e, s.chosenBy()))
 	record.SetPrefix(&e, record.PrefixOf(s.Commit.Execution))
 	start := store.Send{DefinitionID: definition, ExecutionID: id, Event: e}
 	s.addChild(start, p)
-	s.logRequest(asked.Request{Kind: asked.Child, Event: asked.EventOf(start), Chosen: p.Mark != ""})
+	s.logRequest(asked.Request{Kind: asked.Child, Event: asked.EventOf(start), Chosen: p.Token != ""})
 }
 
 // addChild sends a start that names its parent.
@@ -46,9 +46,9 @@ func (s *Step) addChild(start store.Send, p record.Parent) {
 	x, definition, id := s.Commit.Execution, start.DefinitionID, start.ExecutionID
 	record.RunningChildren.Set(x, int64(s.Running()+1))
 	if s.Rules != nil && s.Rules.Knows(record.ChildPrefix+definition) {
-		s.Check(record.Await(x, definition))
+		s.Check(record.MarkHandlesChildEnds(x, definition))
 	}
-	s.Changed = append(s.Changed, store.ChildRow{Position: s.Spawned() + 1, ID: id, Child: store.Child{RootPath: definition, Submachine: true, Key: p.Mark}})
+	s.Changed = append(s.Changed, store.ChildRow{Position: s.Spawned() + 1, ID: id, Child: store.Child{RootPath: definition, Submachine: true, Key: p.Token}})
 	s.Commit.Sends = append(s.Commit.Sends, start)
 }
 
@@ -101,7 +101,7 @@ func (s *Step) ChildEnded(e *store.Event) (bool, error) {
 // TellParent sends the end of the execution to its parent, if it has one in a fleet.
 func (s *Step) TellParent() {
 	x := s.Commit.Execution
-	if p, ok := record.ParentOf(x); ok && !record.WasParentTold(x) {
+	if p, ok := record.ParentOf(x); ok && !record.WasParentNotified(x) {
 		s.sendChildEnd(p, record.EndOf(x), record.SpawnValues(x))
 	}
 }
@@ -125,7 +125,7 @@ func (s *Step) sendChildEnd(p record.Parent, end record.Child, spawnValues store
 func (s *Step) CancelChild(row store.ChildRow) {
 	s.SendUrgent(row.Child.RootPath, row.ID, record.CancelKind)
 	if s.Err == nil {
-		record.SignCancel(&s.Commit.Sends[len(s.Commit.Sends)-1].Event, record.Parent{Definition: s.Commit.Execution.DefinitionID, ID: s.ID, Mark: row.Child.Key})
+		record.SetCancellingParent(&s.Commit.Sends[len(s.Commit.Sends)-1].Event, record.Parent{Definition: s.Commit.Execution.DefinitionID, ID: s.ID, Token: row.Child.Key})
 	}
 }
 
@@ -140,7 +140,7 @@ func (s *Step) CancelChildren() {
 	if s.Family.stored == 0 {
 		limit = int(upTo) + 1 // children in their parent's JSON are cancelled in one commit
 	}
-	running, err := s.Family.FirstRunning(record.CancelledUpTo.Of(x), limit, s.Changed)
+	running, err := s.Family.FirstRunning(record.CancelledChildrenUpTo.Of(x), limit, s.Changed)
 	s.Check(err)
 	for _, row := range running {
 		s.CancelChild(row)
@@ -149,11 +149,11 @@ func (s *Step) CancelChildren() {
 		upTo = running[limit-1].Position
 		s.SendUrgent(x.DefinitionID, x.ID, record.WakeKind)
 	}
-	record.CancelledUpTo.Set(x, upTo)
+	record.CancelledChildrenUpTo.Set(x, upTo)
 }
 
 // HasChildrenToCancel reports whether x was cancelled, and some of its children in rows have not been asked to end.
 // Either they are too many for one commit, or an earlier release has terminated x.
 func HasChildrenToCancel(x *store.Execution) bool {
-	return x.Status == store.StatusCancelled && record.RunningChildren.Of(x) > 0 && record.CancelledUpTo.Of(x) < record.ChildRows.Of(x)
+	return x.Status == store.StatusCancelled && record.RunningChildren.Of(x) > 0 && record.CancelledChildrenUpTo.Of(x) < record.ChildRows.Of(x)
 }

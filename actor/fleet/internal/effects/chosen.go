@@ -30,7 +30,7 @@ func (s *Step) CheckID(id string) error {
 // SpawnAs starts a child at an id that [Step.CheckID] accepts. It does nothing if it returns an error. The error is
 // [record.ErrTaken] if a child with that id is running, or else comes from reading the children.
 func (s *Step) SpawnAs(definition, id string, data any) error {
-	s.CatchUp()
+	s.ApplyRestored()
 	if _, found := s.duplicateChild(definition, id, data); found {
 		return nil
 	}
@@ -41,7 +41,7 @@ func (s *Step) SpawnAs(definition, id string, data any) error {
 		return record.ErrTaken
 	}
 	if e, err := s.newEvent(record.StartKind, data); err == nil {
-		s.startChild(definition, id, record.Parent{Definition: x.DefinitionID, ID: s.ID, Mark: e.ID}, e)
+		s.startChild(definition, id, record.Parent{Definition: x.DefinitionID, ID: s.ID, Token: e.ID}, e)
 	}
 	return nil
 }

@@ -31,7 +31,7 @@ func TestParentIsNotDeletedBeforeAllChildrenAreCancelled(t *testing.T) {
 			return f.Do(ctx, fleet.ActionDelete, store.Summary{ID: "p", DefinitionID: "parent", Version: x.Version})
 		}
 		_, err = f.Store().Update(ctx, "p", func(c *store.Commit) error { // as if they were more than a commit cancels
-			record.CancelledUpTo.Set(c.Execution, 150)
+			record.CancelledChildrenUpTo.Set(c.Execution, 150)
 			return nil
 		}).Await(ctx)
 		must(t, err)

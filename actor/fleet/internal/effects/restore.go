@@ -15,24 +15,24 @@ import (
 
 // logRequest adds a request to the log, if the step has one.
 func (s *Step) logRequest(r asked.Request) {
-	if s.Ledger != nil {
-		s.Ledger.Add(r, s.Within)
+	if s.RequestLog != nil {
+		s.RequestLog.Add(r, s.Within)
 	}
 }
 
-// CatchUp makes the requests that were restored from checkpoints. Call it before each use of the step by the
+// ApplyRestored makes the requests that were restored from checkpoints. Call it before each use of the step by the
 // application.
-func (s *Step) CatchUp() {
-	ledger := s.Ledger
-	if ledger == nil {
+func (s *Step) ApplyRestored() {
+	requestLog := s.RequestLog
+	if requestLog == nil {
 		return
 	}
-	for _, r := range ledger.TakePending() {
+	for _, r := range requestLog.TakePending() {
 		s.redo(&r)
 	}
 }
 
-// redo applies a request that is already in the log. Statements are added later, by [Step.Settle].
+// redo applies a request that is already in the log. Statements are added later, by [Step.CompleteCommit].
 func (s *Step) redo(r *asked.Request) {
 	switch r.Kind {
 	case asked.Send, asked.Timer, asked.Child:
@@ -74,13 +74,13 @@ func (s *Step) resend(r *asked.Request) {
 	}
 }
 
-// Settle completes the commit after the code has succeeded, and detaches the step from its log.
-func (s *Step) Settle() asked.Account {
-	s.CatchUp()
-	account := s.Ledger.Close()
-	s.removeRepeated(account)
+// CompleteCommit completes the commit after the code has succeeded, and detaches the step from its log.
+func (s *Step) CompleteCommit() asked.Summary {
+	s.ApplyRestored()
+	summary := s.RequestLog.Close()
+	s.removeRepeated(summary)
 	started := make(map[string]*asked.Request)
-	for _, r := range account.Requests {
+	for _, r := range summary.Requests {
 		switch r.Kind {
 		case asked.Exec:
 			s.Commit.Exec(r.SQL, r.Args...)
@@ -91,15 +91,15 @@ func (s *Step) Settle() asked.Account {
 			started[r.Event.Execution] = r
 		}
 	}
-	s.Ledger = nil
-	return account
+	s.RequestLog = nil
+	return summary
 }
 
 // removeRepeated removes the repeated requests from the commit. A repeated child was never added.
-func (s *Step) removeRepeated(account asked.Account) {
+func (s *Step) removeRepeated(summary asked.Summary) {
 	events := make(map[string]bool)
 	hasReplaced := false
-	for _, r := range account.Repeated {
+	for _, r := range summary.Repeated {
 		if r.Kind == asked.Send {
 			events[r.Event.ID] = true
 		}
@@ -113,7 +113,7 @@ func (s *Step) removeRepeated(account asked.Account) {
 	}
 	// A repeated label or timer may have replaced what a skipped page has set.
 	s.Commit.Labels = nil
-	for _, r := range account.Requests {
+	for _, r := range summary.Requests {
 		if !r.Kind.Adds() {
 			s.redo(r)
 		}
@@ -142,7 +142,7 @@ func (s *Step) startAnother(first, second *asked.Request) {
 // duplicateChild returns the id of a child that was restored from a checkpoint, if the code may be requesting that
 // child again. id is empty unless the code has chosen it.
 func (s *Step) duplicateChild(definition, id string, data any) (childID string, found bool) {
-	if s.Ledger == nil || !s.Ledger.MayHaveTwins() {
+	if s.RequestLog == nil || !s.RequestLog.MayHaveDuplicates() {
 		return "", false
 	}
 	payload, err := record.NewPayload(data)
@@ -150,5 +150,5 @@ func (s *Step) duplicateChild(definition, id string, data any) (childID string, 
 		return "", false
 	}
 	event := asked.Event{Definition: definition, Execution: id, Kind: record.StartKind, Data: payload.Data.Raw()}
-	return s.Ledger.Twin(asked.Request{Kind: asked.Child, Event: event, Chosen: id != ""}, s.Within)
+	return s.RequestLog.MatchDuplicate(asked.Request{Kind: asked.Child, Event: event, Chosen: id != ""}, s.Within)
 }

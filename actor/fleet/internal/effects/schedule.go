@@ -49,7 +49,7 @@ func NextTick(expr, zone string, t time.Time) (time.Time, error) {
 
 // Cron sets a timer that repeats.
 func (s *Step) Cron(name, expr, zone string) {
-	s.CatchUp()
+	s.ApplyRestored()
 	s.cron(name, expr, zone)
 	s.logRequest(asked.Request{Kind: asked.Cron, Name: name, Value: expr, Zone: zone})
 }

@@ -10,10 +10,10 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// TakeBackFailure removes the replies that have reported a run's failure to calls with a key. A repetition of such a
-// call then waits for the end of the retry or restart.
-func (s *Step) TakeBackFailure(failed *store.Execution) {
-	expiries := record.Told(failed)
+// RemoveFailureReplies removes the replies that have reported a run's failure to calls with a key. A repetition of such
+// a call then waits for the end of the retry or restart.
+func (s *Step) RemoveFailureReplies(failed *store.Execution) {
+	expiries := record.FailureReplies(failed)
 	for _, callID := range slices.Sorted(maps.Keys(expiries)) {
 		tables.RemoveReply(&s.Commit, s.ID, callID, expiries[callID])
 	}
@@ -25,8 +25,8 @@ func (s *Step) Wake(definition, id string, news record.Wake) {
 	s.send(inboxrow.UrgentAt, "", definition, id, record.WakeKind, news)
 }
 
-// HearAgainOf sends the end of a child to a parent that waits for it again.
-func (s *Step) HearAgainOf(child *store.Execution) {
+// ResendChildEnd sends the end of a child to a parent that waits for it again.
+func (s *Step) ResendChildEnd(child *store.Execution) {
 	parent, _ := record.ParentOf(child)
 	s.sendChildEnd(parent, record.EndOf(child), record.SpawnValues(child))
 }

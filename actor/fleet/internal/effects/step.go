@@ -37,9 +37,9 @@ type Step struct {
 	// Priority is the priority of a workflow's run, which the events of its turn inherit.
 	Priority record.Priority
 
-	// Ledger records the requests of the application's code while that code runs, and is otherwise nil.
-	Ledger *asked.Ledger
-	Within *asked.Memo // the Memo of the context through which the code makes its request, or nil
+	// RequestLog records the requests of the application's code while that code runs, and is otherwise nil.
+	RequestLog *asked.Log
+	Within     *asked.Memo // the Memo of the context through which the code makes its request, or nil
 
 	Family  *Family          // the children before this step
 	Changed []store.ChildRow // the children that this step has changed
@@ -83,13 +83,13 @@ func (s *Step) WakeAfterCancel(request int64) {
 }
 
 func (s *Step) send(at time.Time, name, definition, id, kind string, data any) {
-	s.CatchUp()
+	s.ApplyRestored()
 	e, err := s.newEvent(kind, data)
 	if err != nil {
 		return
 	}
 	if strings.HasPrefix(definition, record.PublisherPrefix) {
-		s.Check(record.MarkBehalf(&e, s.chosenBy()))
+		s.Check(record.SetSendersParent(&e, s.chosenBy()))
 	}
 	if definition == "" || id == "" {
 		s.Check(fault.Permanent(fmt.Errorf("an event of the kind %q is sent to nobody: its definition is %q, its id %q", kind, definition, id)))
@@ -147,7 +147,7 @@ func (s *Step) nextID() string {
 	for {
 		s.events++
 		sum := sha256.Sum256(fmt.Appendf(nil, "%s/%d", key, s.events))
-		if id := hex.EncodeToString(sum[:16]); !s.Ledger.IsReserved(id) {
+		if id := hex.EncodeToString(sum[:16]); !s.RequestLog.IsReserved(id) {
 			return id
 		}
 	}
@@ -172,7 +172,7 @@ func (s *Step) Postpone(name string, d time.Duration) {
 
 // Stop stops a timer.
 func (s *Step) Stop(name string) {
-	s.CatchUp()
+	s.ApplyRestored()
 	s.stop(name)
 	s.logRequest(asked.Request{Kind: asked.Stop, Name: name})
 }
@@ -196,17 +196,17 @@ func (s *Step) Exec(sql string, args ...any) {
 		return
 	}
 	s.HasSQL = true
-	if s.Ledger == nil {
+	if s.RequestLog == nil {
 		s.Commit.Exec(sql, st.Args...)
 		return
 	}
-	s.CatchUp()
-	s.logRequest(asked.Request{Kind: asked.Exec, SQL: sql, Args: st.Args}) // Settle adds it to the commit
+	s.ApplyRestored()
+	s.logRequest(asked.Request{Kind: asked.Exec, SQL: sql, Args: st.Args}) // CompleteCommit adds it to the commit
 }
 
 // Result sets the result that the parent receives.
 func (s *Step) Result(v any) {
-	s.CatchUp()
+	s.ApplyRestored()
 	result, err := record.NewPayload(v)
 	if err == nil {
 		err = record.SetResult(s.Commit.Execution, result.Data)
@@ -220,7 +220,7 @@ func (s *Step) Result(v any) {
 
 // End finishes the execution. [Step.Ended] has to follow.
 func (s *Step) End(status store.Status, outcome, reason string) {
-	s.CatchUp()
+	s.ApplyRestored()
 	record.End(s.Commit.Execution, status, outcome, reason)
 	s.logRequest(asked.Request{Kind: asked.End, Status: status, Value: outcome, Reason: reason})
 }
@@ -228,7 +228,7 @@ func (s *Step) End(status store.Status, outcome, reason string) {
 // EndJob is End for a job whose function has succeeded. No checkpoint lets an attempt skip that, so it is not added to
 // the log.
 func (s *Step) EndJob() {
-	s.CatchUp()
+	s.ApplyRestored()
 	record.End(s.Commit.Execution, store.StatusDone, record.Done, "")
 }
 
@@ -267,7 +267,7 @@ func (s *Step) Aside(key string) *Step {
 // Checked calls add, and returns the step's error. It checks for labels and events that the store would refuse, so that
 // the code gets the error before it continues.
 func (s *Step) Checked(add func(*Step)) error {
-	s.CatchUp()
+	s.ApplyRestored()
 	c := &s.Commit
 	labels, sends := len(c.Labels), len(c.Sends)
 	add(s)
@@ -278,7 +278,7 @@ func (s *Step) Checked(add func(*Step)) error {
 
 // Label gives the execution a label.
 func (s *Step) Label(name, value string) {
-	s.CatchUp()
+	s.ApplyRestored()
 	s.Commit.Labels = append(s.Commit.Labels, store.Label{Name: name, Value: value})
 	s.logRequest(asked.Request{Kind: asked.Label, Name: name, Value: value})
 }

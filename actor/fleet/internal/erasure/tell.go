@@ -21,7 +21,7 @@ func (s *survey) tell(ctx context.Context, v *victim) error {
 	awaited := slices.DeleteFunc(slices.Clone(v.events), func(e event) bool { return !e.called && (e.parent == "" || s.covers(e.parent)) })
 	err := s.visitEntries(ctx, awaited, func(e *store.InboxEntry) {
 		x := record.New(e.DefinitionID, v.id)
-		record.Adopt(x, e)
+		record.SetParentFromStart(x, e)
 		children, sends = append(children, x), append(sends, replies.LoseCall(&e.Event)...)
 	})
 	if err != nil {

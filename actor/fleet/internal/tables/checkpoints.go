@@ -34,7 +34,7 @@ func Checkpoints[C ~Checkpoint](ctx context.Context, s *store.Store, waiting []s
 	rows, err := query.Rows(ctx, s, "inspect checkpoints",
 		`SELECT i.seq AS seq,c.name AS name,c.revision AS revision,c.stored_at AS at,c.bytes AS bytes,substr(c.data,1,200) AS preview,count(*) OVER () AS total`+
 			` FROM quorate_inbox i JOIN quorate_checkpoints c ON c.execution_id=? AND c.scope=i.checkpoints`+
-			` WHERE i.checkpoints>0 AND i.seq IN (`+strings.Join(seqs, ",")+`) AND c.name NOT LIKE '`+record.KeptPrefix+`%' ORDER BY c.revision=0,c.stored_at DESC,c.name LIMIT 20`,
+			` WHERE i.checkpoints>0 AND i.seq IN (`+strings.Join(seqs, ",")+`) AND c.name NOT LIKE '`+record.SavedRequestsPrefix+`%' ORDER BY c.revision=0,c.stored_at DESC,c.name LIMIT 20`,
 		engine.Text(waiting[0].ExecutionID))
 	for _, row := range rows {
 		c := Checkpoint{Seq: row.Int(0), Name: row.Text(1), Progress: row.Int(2) > 0, StoredAt: time.UnixMicro(row.Int(3)).UTC(), Size: int(row.Int(4)), Preview: row.Text(5)}

@@ -105,7 +105,7 @@ func oneIf(condition string) string { return `CASE WHEN ` + condition + ` THEN 1
 func selectErased(d engine.Dialect) *plan.Text {
 	return plan.NewText("erased executions", `SELECT id AS id,definition_id AS definition,quorate_created AS created,quorate_list AS list,`+
 		`(SELECT l.value FROM quorate_labels l WHERE l.execution_id=CAST(executions.id AS TEXT) AND l.`+isParent+`) AS parent,`+has("data", string(record.RunningChildren))+` AS children,`+
-		oneIf(facts.SQLHas(d, "data", "history", record.ParentMarkKey))+` AS chosen,`+
+		oneIf(facts.SQLHas(d, "data", "history", record.ChildTokenKey))+` AS chosen,`+
 		oneIf(facts.SQLHas(d, "data", "history", record.CallingRunsKey))+` AS called,`+
 		sqlBehalf(d, "data", "history")+` AS behalf,`+
 		oneIf(facts.SQLIsRun(d, "executions"))+` AS run,`+oneIf(facts.SQLIsReusable(d, "executions"))+` AS reusable FROM executions WHERE id IN ({?})`)
@@ -114,11 +114,11 @@ func selectErased(d engine.Dialect) *plan.Text {
 // sqlBehalf is the mark of a row, or null. It parses only the rows that have the key's text.
 func sqlBehalf(d engine.Dialect, column, field string) string {
 	text := `CAST(` + column + ` AS TEXT)`
-	hasKey := `(` + text + `,'"` + record.BehalfKey + `"')>0`
+	hasKey := `(` + text + `,'"` + record.SendersParentKey + `"')>0`
 	if d == engine.PostgreSQL {
-		return `CASE WHEN strpos` + hasKey + ` THEN quorate_json(quorate_json(` + text + `,'` + field + `'),'` + record.BehalfKey + `') END`
+		return `CASE WHEN strpos` + hasKey + ` THEN quorate_json(quorate_json(` + text + `,'` + field + `'),'` + record.SendersParentKey + `') END`
 	}
-	return `CASE WHEN instr` + hasKey + ` AND json_valid(` + text + `) THEN json_extract(` + text + `,'$.` + field + `.` + record.BehalfKey + `') END`
+	return `CASE WHEN instr` + hasKey + ` AND json_valid(` + text + `) THEN json_extract(` + text + `,'$.` + field + `.` + record.SendersParentKey + `') END`
 }
 
 // Executions returns those that are stored at some ids.

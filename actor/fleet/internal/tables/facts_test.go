@@ -81,7 +81,7 @@ func (m mimic) execution(t *testing.T, id string) *store.Execution {
 		record.MarkReusable(x)
 	}
 	if m.sometimes() {
-		record.Withdraw(x, oneOf[int64](m, 0, 1_000_000))
+		record.CancelEventsUpTo(x, oneOf[int64](m, 0, 1_000_000))
 	}
 	if m.sometimes() {
 		record.LeaveToOnFailure(x)
@@ -174,7 +174,7 @@ func TestEachFactIsTheSameInGoAndInSQL(t *testing.T) {
 		ofExecution("run", facts.SQLIsRun(d, "e"), record.IsRun)
 		ofExecution("reusable", facts.SQLIsReusable(d, "e"), record.IsReusable)
 		ofExecution("halted", facts.SQLIsHalted(d, "e"), func(x *store.Execution) bool { return record.PhaseOf(x) == record.Halted })
-		ofExecution("has withdrawn", facts.SQLHasWithdrawn(d, "e"), record.WithdrawnUpTo.In)
+		ofExecution("has withdrawn", facts.SQLHasWithdrawn(d, "e"), record.CancelledEventsUpTo.In)
 		ofExecution("current", isUnderWay+facts.SQLIsCurrent(d, "e"), func(x *store.Execution) bool {
 			return x.Status == store.StatusRunning && facts.IsCurrent(x.ActivePath, x.Version)
 		})
@@ -195,7 +195,7 @@ func TestEachFactIsTheSameInGoAndInSQL(t *testing.T) {
 		ofEvent("vouched for", facts.SQLIsVouchedFor(d, "q", until), func(e *store.InboxEntry) bool { return facts.IsVouchedFor(e.Error, now) })
 		ofEvent("hung", facts.SQLIsHung(d, "q"), func(e *store.InboxEntry) bool { return facts.IsHung(e.Error) })
 		ofEvent("withdrawn", facts.SQLIsWithdrawn(d, "q"), func(e *store.InboxEntry) bool {
-			return stored[e.ExecutionID] != nil && record.IsWithdrawn(stored[e.ExecutionID], e)
+			return stored[e.ExecutionID] != nil && record.IsCancelledEvent(stored[e.ExecutionID], e)
 		})
 
 		split, err := query.Rows(w.ctx, s, "notes", `SELECT execution_id AS id,`+inboxrow.SQLWithoutNote(d, "error")+` AS failure,`+inboxrow.SQLNote(d, "error")+` AS note FROM quorate_inbox`)

@@ -152,7 +152,7 @@ func (o Operator) change(ctx context.Context, id string, in lifecycle.Input) err
 			return o.withdrawAll(ctx, x)
 		case lifecycle.ChangeNextRun:
 			x = record.Restarted(x)
-			record.Adopt(x, target.NextRun.Value)
+			record.SetParentFromStart(x, target.NextRun.Value)
 		}
 		s := o.apply(ctx, x, in, target.NextRun.Value)
 		if decision == lifecycle.ChangeNextRun {
@@ -196,7 +196,7 @@ func (o Operator) changeOrCreate(ctx context.Context, id string, in lifecycle.In
 		return o.change(ctx, id, in) // the event may have been handled meanwhile
 	}
 	x := record.New(first.DefinitionID, id)
-	record.Adopt(x, first)
+	record.SetParentFromStart(x, first)
 	return o.commitStep(ctx, o.apply(ctx, x, in, first))
 }
 

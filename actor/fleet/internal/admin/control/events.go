@@ -289,7 +289,7 @@ func (o Operator) discardForChild(ctx context.Context, e *store.InboxEntry, mayG
 func (o Operator) discardStart(ctx context.Context, x *store.Execution, start *store.InboxEntry) error {
 	s := effects.New(ctx, o.Store.Sync(), x)
 	hadParent := x.ParentID != ""
-	record.Adopt(x, start)
+	record.SetParentFromStart(x, start)
 	switch lifecycle.DecideDiscardedStart(x, hadParent, start) {
 	case lifecycle.DeclineChild:
 		s.Decline(start, record.Discarded)

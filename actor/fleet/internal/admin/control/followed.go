@@ -105,7 +105,7 @@ func (o Operator) EndOfJob(ctx context.Context, id, key string) (*store.Executio
 	}
 	i := slices.IndexFunc(starts, func(e store.InboxEntry) bool { return e.Event.ID == key })
 	hasStart := i >= 0
-	if hasStart && (x == nil || !record.IsWithdrawn(x, &starts[i])) {
+	if hasStart && (x == nil || !record.IsCancelledEvent(x, &starts[i])) {
 		return nil, o.standstillOfJob(ctx, x, &starts[i])
 	}
 	if x == nil {
@@ -136,7 +136,7 @@ func (o Operator) standstillOfJob(ctx context.Context, x *store.Execution, start
 		return err
 	}
 	// A request may have been handled meanwhile.
-	if x, err := o.loadOrNil(ctx, start.ExecutionID); err != nil || x != nil && record.IsWithdrawn(x, start) {
+	if x, err := o.loadOrNil(ctx, start.ExecutionID); err != nil || x != nil && record.IsCancelledEvent(x, start) {
 		return err
 	}
 	return &stream.ParkedError{Why: start.Error}

@@ -79,7 +79,7 @@ func (o Operator) terminate(ctx context.Context, s *effects.Step, first *store.I
 // keepJob lets an execution that an operator has ended keep its start.
 func (o Operator) keepJob(x *store.Execution, kind cleanup.Kind, start *store.InboxEntry) {
 	end := lifecycle.EndOfJob(x, start)
-	end.WithoutInput, end.WithKey = kind.Unrecorded, record.StaysIfWithdrawn(&start.Event, kind.History)
+	end.WithoutInput, end.WithKey = kind.Unrecorded, record.IsRetainedIfCancelled(&start.Event, kind.History)
 	record.MarkReusable(x)
 	record.KeepJob(x, end, hidden.Of(o.Store.Sync()).MaxState()/2)
 }

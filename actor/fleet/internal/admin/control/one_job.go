@@ -74,7 +74,7 @@ func (o Operator) CancelJob(ctx context.Context, d Definition, start *store.Inbo
 	if err != nil {
 		return err
 	}
-	if stored != nil && record.IsWithdrawn(stored, start) {
+	if stored != nil && record.IsCancelledEvent(stored, start) {
 		return errNotQueued
 	}
 	if stored != nil && isAnothers(stored, start) {
@@ -109,7 +109,7 @@ func (o Operator) EndUnbegun(ctx context.Context, stored *store.Execution, start
 // isAnothers reports whether the execution at the id of a start stands for other work, which the end of that job must not end.
 func isAnothers(x *store.Execution, start *store.InboxEntry) bool {
 	isHaltedByOther := record.PhaseOf(x) == record.Halted && !record.IsHaltedBy(x, start)
-	return !lifecycle.MayHoldWorkOf(start.DefinitionID, x) || isHaltedByOther || record.Overtakes(x, start)
+	return !lifecycle.MayHoldWorkOf(start.DefinitionID, x) || isHaltedByOther || record.StartsOtherJob(x, start)
 }
 
 // DeleteJob removes a finished job with the earlier ones of its id. Unlike [Operator.Delete] it does not search the backlog, so it

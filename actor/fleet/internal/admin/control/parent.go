@@ -31,7 +31,7 @@ func (o Operator) FindParent(ctx context.Context, x *store.Execution) error {
 		stored := record.PrefixIn(&e.Event) // Release 0.12 gave a child no other prefix than this.
 		return isChild && (prefix == stored || prefix == record.PrefixOfGenerated(parent.ID, stored))
 	})
-	record.Adopt(x, start)
+	record.SetParentFromStart(x, start)
 	return err
 }
 
@@ -44,7 +44,7 @@ func (o Operator) Delete(ctx context.Context, it store.Summary, onlyOver bool) e
 			return err
 		}
 	}
-	if err == nil && effects.HasChildrenToCancel(x) && record.CancelledUpTo.In(x) {
+	if err == nil && effects.HasChildrenToCancel(x) && record.CancelledChildrenUpTo.In(x) {
 		return fmt.Errorf("a worker has yet to cancel some of its children: %w: %w", store.ErrConflict, engine.ErrNotApplied)
 	} else if err == nil && onlyOver {
 		if over, err := o.isOver(ctx, x); !over {

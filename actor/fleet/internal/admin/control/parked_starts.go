@@ -46,7 +46,7 @@ func (o Operator) discardParkedStarts(ctx context.Context, id string) error {
 			return false
 		}
 		// Only a worker adds the other jobs of the id to its history.
-		lacksRecord := record.StaysIfWithdrawn(&e.Event, kind.History) && e.Event.ID != recorded.Key
+		lacksRecord := record.IsRetainedIfCancelled(&e.Event, kind.History) && e.Event.ID != recorded.Key
 		needsWorker = needsWorker || lacksRecord
 		return !lacksRecord
 	})

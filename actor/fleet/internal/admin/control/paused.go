@@ -83,7 +83,7 @@ func (o Operator) carryOutCancels(ctx context.Context, events lookup.Events, kin
 
 // carryOutCancel leaves to the owner what concerns OnJobFailure, or only one of the jobs at an id.
 func (o Operator) carryOutCancel(ctx context.Context, events lookup.Events, kind cleanup.Kind, request *store.InboxEntry) error {
-	if record.IsSigned(&request.Event) {
+	if record.HasCancellingParent(&request.Event) {
 		return nil
 	}
 	stored, err := o.loadOrNil(ctx, events.ID)

@@ -61,7 +61,7 @@ func (o Operator) CancelQueued(ctx context.Context, q *queued.Execution) error {
 		return err
 	}
 	s.At = inboxrow.UrgentAt
-	record.NameFirst(&s.Event, q.First.Seq)
+	record.SetCreatorSeq(&s.Event, q.First.Seq)
 	_ = o.Complete(ctx, &s) // as for any request to cancel
 	o.AskForSnapshot(&s)
 	return o.Deliver(ctx, s)
@@ -80,7 +80,7 @@ func (o Operator) DeleteQueued(ctx context.Context, listed store.Summary, q *que
 		seqs[i], last = e.Seq, max(last, e.Seq)
 	}
 	s := effects.New(ctx, o.Store.Sync(), x)
-	record.Withdraw(x, last)
+	record.CancelEventsUpTo(x, last)
 	s.Abort(record.Deleted, true)
 	s.Ended()
 	s.Commit.Sends = append(s.Commit.Sends, replies.LoseCall(&q.First.Event)...)

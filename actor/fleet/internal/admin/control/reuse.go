@@ -73,7 +73,7 @@ func (o Operator) judgeLeftover(ctx context.Context, rule func(*lifecycle.Leftov
 
 // withdrawAll keeps the events that wait from restarting an execution that is terminated.
 func (o Operator) withdrawAll(ctx context.Context, x *store.Execution) error {
-	if !lifecycle.TerminationWithdraws(x) {
+	if !lifecycle.TerminationCancelsEvents(x) {
 		return nil
 	}
 	last, snapshot, err := lookup.LastSeqAndSnapshot(ctx, o.Store.Sync())
@@ -81,7 +81,7 @@ func (o Operator) withdrawAll(ctx context.Context, x *store.Execution) error {
 		return err
 	}
 	err = o.withdraw(ctx, x, last)
-	record.SpareUncommitted(x, snapshot)
+	record.SetCancelSnapshot(x, snapshot)
 	return err
 }
 
@@ -92,7 +92,7 @@ func (o Operator) WithdrawBefore(ctx context.Context, x *store.Execution, reques
 		return err
 	}
 	err = o.withdraw(ctx, x, request.Seq)
-	record.SpareUncommitted(x, snapshot)
+	record.SetCancelSnapshot(x, snapshot)
 	return err
 }
 
@@ -107,7 +107,7 @@ func (o Operator) withdraw(ctx context.Context, x *store.Execution, upTo int64) 
 		}
 		return len(ids) == maxNamed
 	})
-	record.Withdraw(x, upTo)
-	record.SetWithdrawnParked(x, ids)
+	record.CancelEventsUpTo(x, upTo)
+	record.SetCancelledParked(x, ids)
 	return err
 }

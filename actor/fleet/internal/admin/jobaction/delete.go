@@ -169,7 +169,9 @@ func (p *plan) hasAllOfItsID() bool {
 
 // mayHideEvents reports whether events may wait at an id that no list shows, such as the starts of cancelled jobs. Finding those
 // takes a search of the backlog.
-func mayHideEvents(x *store.Execution) bool { return record.IsRun(x) || record.WithdrawnUpTo.In(x) }
+func mayHideEvents(x *store.Execution) bool {
+	return record.IsRun(x) || record.CancelledEventsUpTo.In(x)
+}
 
 func (w *work) deleteQueued(ctx context.Context, stored *store.Execution, starts []joblist.Row) (err error) {
 	q := &queued.Execution{Stored: stored}

@@ -56,7 +56,7 @@ func (r *Retrier) isAwaited(ctx context.Context, x *store.Execution) (bool, erro
 func (r *Retrier) readReopened(ctx context.Context, x *store.Execution, h runlog.Header) (journal, reopened []*runlog.Entry, _ error) {
 	journal, err := runlog.Read(ctx, r.Store.Sync(), x, h.Entries)
 	for _, e := range journal {
-		if _, found := slices.BinarySearch(h.Reopens, e.Place); found {
+		if _, found := slices.BinarySearch(h.Reopens, e.Index); found {
 			reopened = append(reopened, e)
 		}
 	}
@@ -85,7 +85,7 @@ func (r *Retrier) reopen(ctx context.Context, failed *store.Execution, run *Run)
 	o := &reopening{Retrier: r, step: effects.New(ctx, r.Store.Sync(), x)}
 	s := o.step
 	s.Priority = record.CarriedBy(failed).Priority
-	s.TakeBackFailure(failed)
+	s.RemoveFailureReplies(failed)
 	record.Reopen(x)
 	if err := o.reopenEntries(ctx, journal, entries); err != nil {
 		return Plan{Err: err}
@@ -117,7 +117,7 @@ func (o *reopening) reopenEntries(ctx context.Context, journal, entries []*runlo
 			children = append(children, e)
 		}
 		if e.Kind == runlog.Step {
-			e.Forgiven, e.Due = e.Attempts, 0
+			e.AttemptsBeforeRetry, e.Due = e.Attempts, 0
 		}
 		e.State, e.Ended = runlog.Waiting, 0
 	}
@@ -132,12 +132,12 @@ func (o *reopening) reopenEntries(ctx context.Context, journal, entries []*runlo
 		rows[row.ID] = row
 	}
 	for _, e := range journal {
-		places[e.Child] = e.Place
+		places[e.Child] = e.Index
 	}
 	for i, load := range process.LoadAll(ctx, o.Store, children, func(e *runlog.Entry) string { return e.Child }) {
 		e := children[i]
 		child, err := load.Await(ctx)
-		if errors.Is(err, store.ErrNotFound) || places[e.Child] != e.Place {
+		if errors.Is(err, store.ErrNotFound) || places[e.Child] != e.Index {
 			return o.refusal(e, "is no longer stored; restart the run")
 		}
 		if err != nil {
@@ -162,7 +162,7 @@ func (o *reopening) refusal(child *runlog.Entry, why string) error {
 func (o *reopening) reopenChild(ctx context.Context, e *runlog.Entry, row store.ChildRow, child *store.Execution) error {
 	s := o.step
 	switch {
-	case child.ParentID != s.ID || !record.HasMark(child, row.Child.Key):
+	case child.ParentID != s.ID || !record.HasChildToken(child, row.Child.Key):
 		return o.refusal(e, "has lost its id to other work; restart the run")
 	case e.IsCancelledChild && record.PhaseOf(child) == record.Queued: // after a retry that was cut short
 		return nil
@@ -178,11 +178,11 @@ func (o *reopening) reopenChild(ctx context.Context, e *runlog.Entry, row store.
 		if err := o.retryChild(ctx, e, child); err != nil {
 			return err
 		}
-	case !child.Status.Finished() && record.WasParentTold(child):
+	case !child.Status.Finished() && record.WasParentNotified(child):
 		return o.refusal(e, "was mended, and has not ended yet; try again then")
 	}
 	if child.Status == store.StatusDone {
-		s.HearAgainOf(child)
+		s.ResendChildEnd(child)
 	} else {
 		s.Wake(child.DefinitionID, child.ID, record.Wake{Outside: true, Handled: true})
 	}

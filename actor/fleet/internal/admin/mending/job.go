@@ -69,7 +69,7 @@ func (m Mender) requeue(s *Subject, start store.Send) Plan {
 func requeueing(x *store.Execution, start store.Send) *store.Commit {
 	send := dueNow(start)
 	c := &store.Commit{Execution: record.Requeued(x), Sends: []store.Send{send}}
-	record.Adopt(c.Execution, &store.InboxEntry{Send: send})
+	record.SetParentFromStart(c.Execution, &store.InboxEntry{Send: send})
 	if record.IsCall(&send.Event) { // a caller that repeats its key gets the new outcome
 		tables.RemoveRepliesTo(c, x.ID, record.CallID(&send.Event))
 	}

@@ -33,7 +33,7 @@ func (o offspring) isOwn(x *store.Execution, maker string) bool {
 	if o.call != "" {
 		return record.ServesOnly(x, o.call)
 	}
-	return x.ParentID == maker && record.HasMark(x, o.mark)
+	return x.ParentID == maker && record.HasChildToken(x, o.mark)
 }
 
 // hasToGo reports whether x would be in the way of a second try that chooses the same id, or would be left without a parent.

@@ -91,7 +91,7 @@ func (r *Retrier) lastJob(ctx context.Context, x *store.Execution, othersWait bo
 	return Plan{Err: err, do: func(ctx context.Context) error {
 		c := requeueing(x, start)
 		if isAwaited {
-			record.TellParentAgain(c.Execution)
+			record.NotifyParentAgain(c.Execution)
 		}
 		return r.Commit(ctx, c)
 	}}

@@ -30,7 +30,7 @@ func (m Mender) beginAnew(ctx context.Context, s *Subject) error {
 	record.SetValues(&step.Event, record.CarriedBy(s.x).Values)
 	step.Priority = record.CarriedBy(s.x).Priority
 	step.SendAt(time.Time{}, s.DefinitionID, s.ID, record.StartKind, input)
-	step.TakeBackFailure(s.x)
+	step.RemoveFailureReplies(s.x)
 	if s.hasContinued() {
 		record.MarkContinued(step.Commit.Execution)
 	}
@@ -87,7 +87,7 @@ func sendUnreadAgain(step *effects.Step, s *Subject) (n int) {
 			data, err := record.Pack(e.Value)
 			step.Check(err)
 			message := store.Event{ID: e.Event, Kind: e.Name, CreatedTime: time.UnixMicro(e.Began).UTC()}
-			record.Payload{Data: data, IsTyped: e.Fitted}.PutInto(&message)
+			record.Payload{Data: data, IsTyped: e.MatchedType}.PutInto(&message)
 			send(message)
 			n++
 		}

@@ -74,7 +74,7 @@ func (b *Bundle) Rows(partSize int) ([]store.Checkpoint, error) {
 	rows := make([]store.Checkpoint, len(parts))
 	for i := range parts {
 		value, _ := json.Marshal(part{Of: len(parts), Bytes: parts[i]}) // bytes always encode
-		rows[i] = store.Checkpoint{Name: fmt.Sprintf("%s%s/%06d", record.KeptPrefix, token, i), Value: string(value)}
+		rows[i] = store.Checkpoint{Name: fmt.Sprintf("%s%s/%06d", record.SavedRequestsPrefix, token, i), Value: string(value)}
 	}
 	return rows, nil
 }
@@ -86,7 +86,7 @@ type Shelf struct {
 	Bytes    int
 }
 
-// ReadShelf returns the complete bundles among rows, which all have [record.KeptPrefix].
+// ReadShelf returns the complete bundles among rows, which all have [record.SavedRequestsPrefix].
 func ReadShelf(rows []store.Checkpoint) (*Shelf, error) {
 	slices.SortFunc(rows, func(a, b store.Checkpoint) int { return strings.Compare(a.Name, b.Name) })
 	s := &Shelf{ByName: make(map[string][]*Bundle)}
@@ -98,7 +98,7 @@ func ReadShelf(rows []store.Checkpoint) (*Shelf, error) {
 		if err := json.Unmarshal([]byte(row.Value), &p); err != nil {
 			return nil, err
 		}
-		next, _, _ := strings.Cut(strings.TrimPrefix(row.Name, record.KeptPrefix), "/")
+		next, _, _ := strings.Cut(strings.TrimPrefix(row.Name, record.SavedRequestsPrefix), "/")
 		if next != token {
 			token, parts = next, nil
 		}

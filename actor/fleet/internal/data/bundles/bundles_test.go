@@ -55,7 +55,7 @@ func FuzzShelf(f *testing.F) {
 	f.Add([]byte(`{"name":"a","link":1,"items":[{"kind":"stop"}]}`), int64(1<<countBits))
 	f.Add([]byte(`{"name":"a","link":1,"before":1,"items":[]}`), int64(1<<countBits))
 	f.Fuzz(func(t *testing.T, text []byte, revision int64) {
-		if _, err := ReadShelf([]store.Checkpoint{{Name: record.KeptPrefix, Value: string(text)}}); err != nil {
+		if _, err := ReadShelf([]store.Checkpoint{{Name: record.SavedRequestsPrefix, Value: string(text)}}); err != nil {
 			return
 		}
 		b, err := decodeBundle(text)

@@ -50,7 +50,7 @@ func parkedAt(ctx context.Context, s *store.Store, parent, id string, generation
 			return false
 		}
 		if x.Status.Finished() {
-			return p.ID == parent && record.ClaimsID(x, e) && !record.IsWithdrawn(x, e)
+			return p.ID == parent && record.ClaimsID(x, e) && !record.IsCancelledEvent(x, e)
 		}
 		return record.IsHaltedBy(x, e) || p.ID == parent && !record.HasStarted(x)
 	})

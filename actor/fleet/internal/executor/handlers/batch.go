@@ -152,7 +152,7 @@ func (ex *Executor) prepareExecutionFor(e *store.InboxEntry) (restarted bool) {
 	}
 	// The execution was stored for an unfinished child job, but e starts another job at the same id. That job's end
 	// must not be reported to the child's parent.
-	if ex.def.Overtakes(x, e) {
+	if ex.def.StartsOtherJob(x, e) {
 		x = record.WithoutParent(x)
 	}
 	ex.batch.commit.Execution = x
@@ -195,8 +195,8 @@ func (ex *Executor) finishBatch(firstEvent *store.InboxEntry, out *attempt.Outco
 func (ex *Executor) reportWithdrawnEvents(firstEvent *store.InboxEntry, out *attempt.Outcome) {
 	mayFollowCancellation := firstEvent.Event.Kind == record.CancelKind || firstEvent.Event.Kind == record.WakeKind
 	if mayFollowCancellation {
-		out.Withdrawn = record.WithdrawnUpTo.Of(ex.batch.commit.Execution)
-		out.WithdrawnAt = record.WithdrawnAt(ex.batch.commit.Execution)
+		out.Withdrawn = record.CancelledEventsUpTo.Of(ex.batch.commit.Execution)
+		out.WithdrawnAt = record.CancelSnapshotOf(ex.batch.commit.Execution)
 	}
 }
 
@@ -267,7 +267,7 @@ func (ex *Executor) NewStep(e *store.InboxEntry) *effects.Step {
 	memory := ex.memory.takeStep()
 	memory.execution = *ex.batch.commit.Execution
 	// If e starts a child, it names the parent, which the execution must remember in order to report its end.
-	record.Adopt(&memory.execution, e)
+	record.SetParentFromStart(&memory.execution, e)
 	memory.step = effects.Step{
 		ID:      ex.id,
 		Attempt: e.Attempts + 1,
@@ -321,7 +321,7 @@ func (ex *Executor) ensureReply(e *store.InboxEntry, verdict lifecycle.Verdict, 
 		reply, err = replies.CallFailed.Encode(&e.Event, errortext.Storable(e.ExhaustedBy, errortext.MaxText))
 	case hasStep: // The handler has succeeded without replying.
 		reply = replies.CallHandled.To(&e.Event)
-	case record.IsWithdrawn(ex.batch.commit.Execution, e): // The call was cancelled with the execution.
+	case record.IsCancelledEvent(ex.batch.commit.Execution, e): // The call was cancelled with the execution.
 		reply = replies.CallDiscarded.To(&e.Event)
 	default: // The execution has finished or does not exist.
 		reply = replies.CallStrayed.To(&e.Event)

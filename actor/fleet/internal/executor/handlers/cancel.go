@@ -92,7 +92,7 @@ func (ex *Executor) cancelExecution(s *effects.Step, c *lifecycle.Cancellation) 
 		s.End(store.StatusCancelled, record.Cancelled, noErrorText)
 		// Count all children as already asked to end, so that Ended does not cancel those that the cleanup has
 		// spawned.
-		record.CancelledUpTo.Set(c.Execution, s.Spawned())
+		record.CancelledChildrenUpTo.Set(c.Execution, s.Spawned())
 		s.Ended()
 	}
 	start, err := ex.startOfCancelledJob(c)
@@ -100,7 +100,7 @@ func (ex *Executor) cancelExecution(s *effects.Step, c *lifecycle.Cancellation) 
 		return fault.Unreachable(err)
 	}
 	ex.recordFinishedJob(c.Execution, start)
-	if ending.Withdraw {
+	if ending.CancelEvents {
 		ex.withdrawEarlierEvents(s, c)
 	}
 	if ending.Wake {
@@ -176,7 +176,7 @@ func (ex *Executor) readForCancel(c *lifecycle.Cancellation, missingFact lifecyc
 	switch missingFact {
 	case lifecycle.LacksCreator:
 		creator, err := ex.findCreator(c)
-		record.Adopt(x, creator)
+		record.SetParentFromStart(x, creator)
 		c.Creator = lifecycle.Known(creator)
 		return err
 	case lifecycle.LacksParent:
@@ -211,7 +211,7 @@ func (ex *Executor) findCreator(c *lifecycle.Cancellation) (*store.InboxEntry, e
 		return nil, err
 	}
 	isCreator := func(e *store.InboxEntry) bool { return ex.def.IsCoveredCreator(c, snapshot, e) }
-	namedSeq := record.NamedFirst(&c.Request.Event)
+	namedSeq := record.CreatorSeq(&c.Request.Event)
 	if namedSeq > 0 {
 		found, err := ex.readUnparked([]int64{namedSeq})
 		if err != nil {

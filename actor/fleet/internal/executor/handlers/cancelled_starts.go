@@ -36,7 +36,7 @@ func (ex *Executor) wakeForParkedStart(s *effects.Step) {
 // job is to be kept. s is the step of the wake event that is being handled. A commit can add only one job to the
 // history, so if there are more such starts, s sends another wake event.
 func (ex *Executor) removeCancelledStart(s *effects.Step) error {
-	hasCancelledJobs := ex.def.Job && record.WithdrawnUpTo.In(ex.Stored)
+	hasCancelledJobs := ex.def.Job && record.CancelledEventsUpTo.In(ex.Stored)
 	isCancelledRun := ex.def.Workflow && ex.Stored.Status == store.StatusCancelled
 	if !hasCancelledJobs && !isCancelledRun {
 		return nil
@@ -49,7 +49,7 @@ func (ex *Executor) removeCancelledStart(s *effects.Step) error {
 		return nil
 	}
 	if hasMore {
-		s.WakeAfterCancel(record.WithdrawnUpTo.Of(ex.Stored))
+		s.WakeAfterCancel(record.CancelledEventsUpTo.Of(ex.Stored))
 	}
 	// An operator may cancel a parked job and then discard its start by sequence number. Discarding an unknown number
 	// fails, so the numbers of the starts that are removed here are stored.

@@ -47,7 +47,7 @@ func (ex *Executor) countReplacedSuccess() {
 // that job would otherwise have been kept as a failed one.
 func (ex *Executor) archiveWithdrawnJob(start *store.InboxEntry) error {
 	isReadableStart := start.Err == nil && start.Event.Kind == record.StartKind
-	if !isReadableStart || !record.StaysIfWithdrawn(&start.Event, ex.def.History) {
+	if !isReadableStart || !record.IsRetainedIfCancelled(&start.Event, ex.def.History) {
 		return nil
 	}
 	// The start of the first cancelled job comes here too. Skip it, whether it is still in the execution or already in
@@ -80,7 +80,7 @@ func (ex *Executor) archiveWithdrawnJob(start *store.InboxEntry) error {
 // execution is never stored. It only supplies the job's row in the history.
 func (ex *Executor) newCancelledJob(start *store.InboxEntry) *store.Execution {
 	job := record.New(ex.def.Name, ex.id)
-	record.Adopt(job, start)
+	record.SetParentFromStart(job, start)
 	record.End(job, store.StatusCancelled, record.Cancelled, noErrorText)
 	// Readers can tell only from FinishedAt that this job ended after the stored one. The stored job may have been
 	// ended by a process whose clock is ahead, so FinishedAt is moved behind that job's if necessary.

@@ -32,7 +32,7 @@ func (ex *Executor) recordFinishedJob(x *store.Execution, start *store.InboxEntr
 	end.WithoutInput = ex.def.Unrecorded && x.Status != store.StatusFailed
 	// The record can include a key, which is the id of the start event. A cancelled job's start may stay in the inbox.
 	// When it is removed, archiveWithdrawnJob would add the job to the history again, unless it finds the key.
-	end.WithKey = record.StaysIfWithdrawn(&start.Event, ex.def.History) && x.Status == store.StatusCancelled
+	end.WithKey = record.IsRetainedIfCancelled(&start.Event, ex.def.History) && x.Status == store.StatusCancelled
 	hadEarlierTask := end.Attempts > 1 || !start.RetryAt.IsZero() || start.Replayed || ex.batch.jobAttempt.Began.IsZero()
 	end.MayHaveEmitted = hadEarlierTask || ex.task.HasEmitted()
 	// A job that is ended by OnFailure or by a request to cancel had its last attempt, if any, in an earlier task.

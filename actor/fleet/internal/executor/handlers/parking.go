@@ -77,7 +77,7 @@ func (ex *Executor) halt(x *store.Execution, e *store.InboxEntry, eventErr error
 	}
 	// The mark normally comes with the first step, but an operator's Resume can make x count as started without a step.
 	// Terminate withdraws the waiting events of a started execution only if it has the mark: see
-	// [lifecycle.TerminationWithdraws]. Without the mark, those events would restart the terminated id.
+	// [lifecycle.TerminationCancelsEvents]. Without the mark, those events would restart the terminated id.
 	const isCommittedAnyway = true
 	if ex.def.NeedsReuseMark(x, isCommittedAnyway) {
 		record.MarkReusable(x)
@@ -110,7 +110,7 @@ func (ex *Executor) markParkedNextRun(e *store.InboxEntry) error {
 // without this commit the child would not know its parent if other events let it run.
 func (ex *Executor) storeChildWithParent(start *store.InboxEntry) error {
 	x := ex.Stored.Clone()
-	record.Adopt(x, start)
+	record.SetParentFromStart(x, start)
 	// No handler has succeeded, so this commit must not make the child count as started.
 	record.KeepUnstarted(x)
 	return ex.commitBeforeParking(&store.Commit{Execution: x}, "fleet: a child whose start is parked may not know its parent")

@@ -71,7 +71,7 @@ func (ex *Executor) sendDeclined(s *effects.Step, start *store.InboxEntry) error
 // jobs of its id. A parked start is never handled, so its parent would otherwise keep waiting.
 func (ex *Executor) cancelParkedChildren() error {
 	x := ex.Stored
-	hasCancelledJobs := record.WithdrawnUpTo.In(x)
+	hasCancelledJobs := record.CancelledEventsUpTo.In(x)
 	if !hasCancelledJobs {
 		return nil
 	}

@@ -23,7 +23,7 @@ func (ex *Executor) needsNoRecord() bool {
 	}
 	// The execution must not have to tell a parent of its end, or to remember which waiting events are cancelled.
 	hasParent := x.ParentID != ""
-	isPlainSuccess := x.Status == store.StatusDone && !hasParent && !record.WithdrawnUpTo.In(x)
+	isPlainSuccess := x.Status == store.StatusDone && !hasParent && !record.CancelledEventsUpTo.In(x)
 	hasEffects := ex.batch.hasSQL || len(ex.batch.commit.Sends) > 0 || len(ex.batch.commit.Labels) > 0
 	// A removal is not fenced, so it is used only while no other process can be running the job.
 	return isPlainSuccess && !hasEffects && ex.host.IsSoleHandler()

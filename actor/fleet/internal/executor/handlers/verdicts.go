@@ -45,7 +45,7 @@ func (ex *Executor) ApplyVerdict(v lifecycle.Verdict, e *store.InboxEntry) error
 	case lifecycle.Ignore:
 		// The event is removed without a step. Only a cancelled event is logged, and kept in the history if it is a
 		// job.
-		if !record.IsWithdrawn(x, e) {
+		if !record.IsCancelledEvent(x, e) {
 			return nil
 		}
 		ex.task.Env.Drops.Add(ex.log, e, invoke.Withdrawn)
@@ -157,7 +157,7 @@ func (ex *Executor) dispatch(s *effects.Step, e *store.InboxEntry, isFirstEvent,
 	// a program may still be running, so the event is left to it, unless no program has taken it for too long.
 	// Otherwise the step succeeds without a handler.
 	childDefinition := strings.TrimPrefix(kind, record.ChildPrefix)
-	if !isAbandonedChildEnd(e) && record.Awaits(s.Commit.Execution, childDefinition) {
+	if !isAbandonedChildEnd(e) && record.HandlesChildEnds(s.Commit.Execution, childDefinition) {
 		return record.ErrUnhandled
 	}
 	return nil

@@ -15,9 +15,9 @@ import (
 // It stays silent if the execution is stored, because cancelling too late is no mistake. It also stays silent for a
 // parent's request and for a deadline, which may well arrive after retention has removed the execution.
 func (ex *Executor) reportNothingToCancel(request *store.InboxEntry) {
-	// IsCancelRequest is true only for an urgent request, which excludes a deadline. IsSigned is true for the request
-	// of a parent that has chosen the child's id.
-	isFromCancel := lifecycle.IsCancelRequest(request) && !record.IsSigned(&request.Event)
+	// IsCancelRequest is true only for an urgent request, which excludes a deadline. HasCancellingParent is true for
+	// the request of a parent that has chosen the child's id.
+	isFromCancel := lifecycle.IsCancelRequest(request) && !record.HasCancellingParent(&request.Event)
 	if isFromCancel && !isStored(ex.Stored) {
 		ex.task.Env.Drops.Add(ex.log, request, invoke.NothingToCancel)
 	}

@@ -41,7 +41,7 @@ type memoScope struct {
 type memoKey struct{}
 
 // memoOf returns the Memo whose function was given ctx or a parent of ctx, or nil if there is none. It also returns nil
-// if that Memo was called by an attempt other than c, because a Memo exists only in the ledger of its own attempt.
+// if that Memo was called by an attempt other than c, because a Memo exists only in the request log of its own attempt.
 func (c *Code) memoOf(ctx context.Context) *asked.Memo {
 	if scope, _ := ctx.Value(memoKey{}).(memoScope); scope.code == c {
 		return scope.memo
@@ -55,9 +55,9 @@ func (cp *Checkpoints) Enter(ctx context.Context, name string) (memoCtx context.
 	code := &cp.call.code
 	// The token marks the stream entries that this run of the function emits. The last argument is the enclosing Memo,
 	// if Memos are nested.
-	memo := code.ledger.Enter(name, stream.NewToken(), code.memoOf(ctx))
+	memo := code.requestLog.Enter(name, stream.NewToken(), code.memoOf(ctx))
 	memoCtx = context.WithValue(ctx, memoKey{}, memoScope{code: code, memo: memo})
-	return memoCtx, func() { code.ledger.Leave(memo) }
+	return memoCtx, func() { code.requestLog.Leave(memo) }
 }
 
 // isOnFailure reports whether the running handler is OnFailure. It shares its event's checkpoints with the handler that
@@ -75,7 +75,7 @@ func (cp *Checkpoints) restoreResultRequests(ctx context.Context, result store.C
 		items = append(items, b.Items...)
 	}
 	code := &cp.call.code
-	code.ledger.Restore(items, code.memoOf(ctx))
+	code.requestLog.Restore(items, code.memoOf(ctx))
 }
 
 // Recall returns the value of the checkpoint name. If the attempt has not used that name before, Recall also adds the
@@ -93,21 +93,21 @@ func (cp *Checkpoints) Recall(ctx context.Context, name string) (text string, fo
 			return "", false, fault.Permanent(err)
 		}
 	}
-	ledger, memo := &cp.call.code.ledger, cp.call.code.memoOf(ctx)
-	// On the first use of the name, the ledger adds items to the attempt. The attempt then continues the stored chain
-	// of bundles, so the next save must link to it.
-	isFirstUse := ledger.Recall(name, items, memo)
+	requestLog, memo := &cp.call.code.requestLog, cp.call.code.memoOf(ctx)
+	// On the first use of the name, the request log adds items to the attempt. The attempt then continues the stored
+	// chain of bundles, so the next save must link to it.
+	isFirstUse := requestLog.Recall(name, items, memo)
 	if isFirstUse {
 		cp.cursorLinks[name] = bundles.LinkOf(stored.Revision)
 	}
 	cp.recalled[name] = true
-	// Tell the ledger the position from which the code continues: the cursor's count, or the name of a cursor that does
-	// not exist yet. The position becomes part of the keys of the stream entries that the code emits next.
+	// Tell the request log the position from which the code continues: the cursor's count, or the name of a cursor that
+	// does not exist yet. The position becomes part of the keys of the stream entries that the code emits next.
 	switch {
 	case isCursor(stored):
-		ledger.Reach(bundles.CountOf(stored.Revision), memo)
+		requestLog.Reach(bundles.CountOf(stored.Revision), memo)
 	case !found && !cp.isOnFailure():
-		ledger.Miss(name, memo)
+		requestLog.Miss(name, memo)
 	}
 	return stored.Value, found, nil
 }
@@ -129,7 +129,7 @@ func (cp *Checkpoints) requestsOf(c store.Checkpoint) (items []asked.Item, _ err
 // saveResultRequests stores the requests that the function of the Memo m has made, and reports whether there were any.
 // name and text are the Memo's name and result. The bundle contains a digest of text, by which the result finds it.
 func (cp *Checkpoints) saveResultRequests(m *asked.Memo, name, text string) (hasRequests bool, err error) {
-	items, err := cp.call.code.ledger.Keep(m)
+	items, err := cp.call.code.requestLog.Keep(m)
 	if err != nil {
 		return false, err
 	}
@@ -163,7 +163,7 @@ func (cp *Checkpoints) saveCursorRequests(oldCursor store.Checkpoint, name strin
 		return 0, err
 	}
 	cp.cursorLinks[name] = link
-	cp.call.code.ledger.Stored(name) // The ledger leaves these requests out of the next page.
+	cp.call.code.requestLog.Stored(name) // The request log leaves these requests out of the next page.
 	return link, nil
 }
 
@@ -185,7 +185,7 @@ func (cp *Checkpoints) saveBundle(b *bundles.Bundle) error {
 	if err := checkRequests(t.Process.Store.Sync(), b.Items); err != nil {
 		return fault.Permanent(err)
 	}
-	b.Attempt = cp.call.code.ledger.Attempt()
+	b.Attempt = cp.call.code.requestLog.Attempt()
 	b.Fallback = cp.isOnFailure()
 	// A row also stays well below the size limit for a state, which depends on the store.
 	maxRowBytes := min(maxPartBytes, hidden.Of(t.Process.Store.Sync()).MaxState()/2)
@@ -233,21 +233,21 @@ func checkRequests(s *store.Store, items []asked.Item) error {
 }
 
 // warnOfAmbiguousRepeats warns of requests that this attempt has made although a checkpoint has restored a match from an
-// earlier attempt. The ledger has to guess whether the code meant one effect or two. It applies those in
-// account.Repeated once, and account.Doubted as a separate effect.
-func (c *Code) warnOfAmbiguousRepeats(account asked.Account) {
+// earlier attempt. The request log has to guess whether the code meant one effect or two. It applies those in
+// summary.Repeated once, and summary.PossibleRepetition as a separate effect.
+func (c *Code) warnOfAmbiguousRepeats(summary asked.Summary) {
 	t := c.Call.task
 	warn := func(text string, r *asked.Request) {
 		t.Process.Log.Warn(text, "definition", t.Scheduled.Definition, "execution", t.ID, "request", r.Describe())
 	}
-	for _, r := range account.Repeated {
+	for _, r := range summary.Repeated {
 		// Only a request that would take effect twice, such as a send, deserves a warning. One warning is enough.
 		if r.Kind.Adds() {
 			warn("fleet: several attempts of a handler with checkpoints requested the same effect, and it takes effect once; if that is intended, request it before Recall, and otherwise in a Memo", r)
 			break
 		}
 	}
-	if account.Doubted != nil {
-		warn("fleet: several attempts of a handler with a cursor requested a similar effect, and each takes effect; to apply it only once, request it before Recall", account.Doubted)
+	if summary.PossibleRepetition != nil {
+		warn("fleet: several attempts of a handler with a cursor requested a similar effect, and each takes effect; to apply it only once, request it before Recall", summary.PossibleRepetition)
 	}
 }

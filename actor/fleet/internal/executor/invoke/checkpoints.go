@@ -98,7 +98,7 @@ func CheckpointsOf(ctx context.Context, name string) (*Checkpoints, error) {
 
 // checkName returns a permanent error unless name is a valid name for a checkpoint of the application.
 func checkName(name string) error {
-	if strings.HasPrefix(name, record.KeptPrefix) || name == record.SendsCursor {
+	if strings.HasPrefix(name, record.SavedRequestsPrefix) || name == record.SendsCursor {
 		return fault.Permanent(&store.InvalidError{Field: "name", Reason: "is reserved"})
 	}
 	return fault.Permanent(names.Check("name", name, maxCheckpointName))
@@ -124,9 +124,9 @@ func (cp *Checkpoints) load() error {
 	for _, c := range rows {
 		cp.noteStored(c)
 	}
-	// Before any checkpoint is used, the ledger must know all requests that earlier attempts have stored, and how often
-	// their cursors have moved.
-	cp.call.code.ledger.Track(shelf.AllItems(), int(cp.cursorCount))
+	// Before any checkpoint is used, the request log must know all requests that earlier attempts have stored, and how
+	// often their cursors have moved.
+	cp.call.code.requestLog.Track(shelf.AllItems(), int(cp.cursorCount))
 	return nil
 }
 
@@ -144,7 +144,7 @@ func (cp *Checkpoints) read() (checkpoints []store.Checkpoint, _ *bundles.Shelf,
 		return nil, nil, err
 	}
 	for _, row := range rows {
-		if strings.HasPrefix(row.Name, record.KeptPrefix) {
+		if strings.HasPrefix(row.Name, record.SavedRequestsPrefix) {
 			bundleRows = append(bundleRows, row)
 		} else if row.Name != record.SendsCursor {
 			checkpoints = append(checkpoints, row)
@@ -309,9 +309,9 @@ func (cp *Checkpoints) SaveCursor(ctx context.Context, name, text string) error 
 	if isUnmoved || err != nil {
 		return err
 	}
-	ledger, memo := &cp.call.code.ledger, cp.call.code.memoOf(ctx)
+	requestLog, memo := &cp.call.code.requestLog, cp.call.code.memoOf(ctx)
 	// page holds the requests of the work that this cursor lets a retry skip.
-	page, err := ledger.Cover(name, memo)
+	page, err := requestLog.Cover(name, memo)
 	if err != nil {
 		return err
 	}
@@ -336,9 +336,10 @@ func (cp *Checkpoints) SaveCursor(ctx context.Context, name, text string) error 
 			return err
 		}
 		if stored == next {
-			// Only code that has read the cursor can resume from it, so only then does the ledger track its position.
+			// Only code that has read the cursor can resume from it, so only then does the request log track its
+			// position.
 			if cp.recalled[name] {
-				ledger.Reach(count, memo)
+				requestLog.Reach(count, memo)
 			}
 			return nil
 		}

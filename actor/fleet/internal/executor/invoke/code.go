@@ -30,7 +30,7 @@ type Code struct {
 	stepName, key string // the name of a workflow's step, if it is one, and the idempotency key
 	attempt       int
 	streamToken   attemptToken             // identifies this attempt in the entries that it emits
-	ledger        asked.Ledger             // the effects that the attempt has requested, for its checkpoints
+	requestLog    asked.Log                // the effects that the attempt has requested, for its checkpoints
 	sendKeys      atomic.Pointer[sendKeys] // nil until the code sends outside its commit
 	isInside      atomic.Bool              // the code itself is running, and not only its middleware
 
@@ -127,8 +127,9 @@ func (c *Call) RunStep(ctx context.Context, middleware []Middleware, name string
 // could not be stored.
 func (c *Code) run(middleware []Middleware, do Func) error {
 	s := c.step // callAndDetach clears c.step.
-	// The ledger records each effect that the code requests, so that checkpoints can store it and Settle can merge it.
-	s.Ledger = &c.ledger
+	// The request log records each effect that the code requests, so that checkpoints can store it and CompleteCommit
+	// can merge it.
+	s.RequestLog = &c.requestLog
 	hasFailed := true // It stays so after a panic.
 	defer func() {
 		if hasFailed {
@@ -144,7 +145,7 @@ func (c *Code) run(middleware []Middleware, do Func) error {
 	if err != nil {
 		return err
 	}
-	merged := s.Settle()
+	merged := s.CompleteCommit()
 	c.warnOfAmbiguousRepeats(merged)
 	return nil
 }

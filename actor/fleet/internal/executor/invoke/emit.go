@@ -58,7 +58,7 @@ func Emit[T any](ctx context.Context, value T) error {
 	// A retry skips the work that its checkpoints (fleet.Memo results and cursors) cover, and so emits only some of the
 	// entries again. Each entry therefore says which part of the work it comes from. source.Suffix adds the current
 	// Memo and cursor position to the key. Inside a Memo, source.Token replaces the attempt's token.
-	source := code.ledger.Emit(code.memoOf(ctx))
+	source := code.requestLog.Emit(code.memoOf(ctx))
 	entry, err := stream.Encode(code.key+source.Suffix, cmp.Or(source.Token, code.streamToken.token()), value)
 	if err == nil {
 		err = statejson.CheckSkipped(value)
@@ -77,11 +77,11 @@ func Emit[T any](ctx context.Context, value T) error {
 		return &engine.Error{Op: "emit", Outcome: outcome, Err: failure.Why(err)}
 	}
 	// The first entry at a cursor position may be a heading that the code emits whenever it starts. A retry starts at a
-	// later position, and would emit the heading again under another key. The ledger therefore records the entry's
+	// later position, and would emit the heading again under another key. The request log therefore records the entry's
 	// digest, which is stored with the next cursor.
 	if source.Opens {
 		text, _ := json.Marshal(value) // This cannot fail, because stream.Encode has just encoded the value.
-		code.ledger.Opened(bundles.DigestOf(string(text)), code.memoOf(ctx))
+		code.requestLog.Opened(bundles.DigestOf(string(text)), code.memoOf(ctx))
 	}
 	return nil
 }

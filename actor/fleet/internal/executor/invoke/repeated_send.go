@@ -74,7 +74,7 @@ func GuardSend(ctx context.Context, e *store.Send, target string) (Guard, error)
 	// OnFailure has the key of the handler that it follows. And a retry skips the stretches of work that its checkpoints cover,
 	// so each stretch counts its own sends.
 	isOnFailure := !c.Call.InRun && c.Call.Event.ExhaustedAfter > 0
-	stretch := c.ledger.Stretch(c.memoOf(ctx))
+	stretch := c.requestLog.Stretch(c.memoOf(ctx))
 	digest := sha256.Sum256(fmt.Appendf(nil, "%q %q %t %d %q %q %q %q %s",
 		c.Call.task.ID, c.key, isOnFailure, keys.stored.Snoozes, stretch, e.DefinitionID, target, e.Event.Kind, e.Event.Data.Raw()))
 	keys.ordinals[digest]++

@@ -58,8 +58,8 @@ type stepCursors struct {
 	cursorCount     int64                     // the highest cursorRequests.Count so far, and at least firstPage
 }
 
-// newStepCursors decodes the requests that earlier attempts have stored in entry, and tells the attempt's ledger about
-// them.
+// newStepCursors decodes the requests that earlier attempts have stored in entry, and tells the attempt's request log
+// about them.
 func newStepCursors(code *Code, entry StepEntry) (*stepCursors, error) {
 	c := &stepCursors{
 		code:            code,
@@ -89,10 +89,10 @@ func newStepCursors(code *Code, entry StepEntry) (*stepCursors, error) {
 		c.earlierRequests[name] = items
 		all = append(all, items...)
 	}
-	// Before any cursor is used, the ledger must know all requests that earlier attempts have stored, and how often
-	// their cursors have moved.
+	// Before any cursor is used, the request log must know all requests that earlier attempts have stored, and how
+	// often their cursors have moved.
 	pastPages := int(c.cursorCount - firstPage)
-	code.ledger.Track(all, pastPages)
+	code.requestLog.Track(all, pastPages)
 	return c, nil
 }
 
@@ -122,9 +122,9 @@ func (*stepCursors) RestartTimeout() {}
 func (c *stepCursors) Recall(ctx context.Context, name string) (text string, found bool, err error) {
 	c.semaphore <- struct{}{}
 	defer func() { <-c.semaphore }()
-	ledger, memo := &c.code.ledger, c.code.memoOf(ctx)
+	requestLog, memo := &c.code.requestLog, c.code.memoOf(ctx)
 	// Each save replaces all requests that are stored with the cursor, so it must include the restored ones.
-	isFirstUse := ledger.Recall(name, c.earlierRequests[name], memo)
+	isFirstUse := requestLog.Recall(name, c.earlierRequests[name], memo)
 	if isFirstUse {
 		c.requests[name] = c.earlierRequests[name]
 	}
@@ -134,11 +134,11 @@ func (c *stepCursors) Recall(ctx context.Context, name string) (text string, fou
 	if !found {
 		text, found = c.entry.Cursor(name)
 	}
-	// Tell the ledger the position from which the code continues. It becomes part of the keys of emitted entries.
+	// Tell the request log the position from which the code continues. It becomes part of the keys of emitted entries.
 	if found {
-		ledger.Reach(max(c.stored[name].Count, firstPage), memo) // Earlier releases stored no count.
+		requestLog.Reach(max(c.stored[name].Count, firstPage), memo) // Earlier releases stored no count.
 	} else {
-		ledger.Miss(name, memo)
+		requestLog.Miss(name, memo)
 	}
 	return text, found, nil
 }
@@ -152,9 +152,9 @@ func (c *stepCursors) SaveCursor(ctx context.Context, name, text string) error {
 		return c.saveUnmoved(name, text)
 	}
 	t := c.code.Call.task
-	ledger, memo := &c.code.ledger, c.code.memoOf(ctx)
+	requestLog, memo := &c.code.requestLog, c.code.memoOf(ctx)
 	// page holds the requests that the cursor must keep in addition to those of its previous save.
-	page, err := ledger.Cover(name, memo)
+	page, err := requestLog.Cover(name, memo)
 	if err != nil {
 		return err
 	}
@@ -162,7 +162,7 @@ func (c *stepCursors) SaveCursor(ctx context.Context, name, text string) error {
 		return fault.Permanent(err)
 	}
 	c.requests[name] = append(c.requests[name], page...)
-	ledger.Stored(name) // c.requests has the page now, so the ledger leaves it out of the next one.
+	requestLog.Stored(name) // c.requests has the page now, so the request log leaves it out of the next one.
 	if _, isOversized := c.oversized[name]; isOversized {
 		c.oversized[name] = text
 		return nil
@@ -203,9 +203,9 @@ func (c *stepCursors) storeUnlessOversized(name, text string, memo *asked.Memo) 
 		return err
 	}
 	c.stored = next
-	// Only code that has read the cursor can resume from it, so only then does the ledger track its position.
+	// Only code that has read the cursor can resume from it, so only then does the request log track its position.
 	if c.recalled[name] {
-		c.code.ledger.Reach(c.cursorCount, memo)
+		c.code.requestLog.Reach(c.cursorCount, memo)
 	}
 	return nil
 }

@@ -52,14 +52,14 @@ func (t *runTurn) CancelChildren() {
 	x := t.pending.Commit.Execution
 	// Children are numbered by Position. cancelChildrenEarly has asked those up to askedEarly to end, or none if it is
 	// 0.
-	askedEarly := record.CancelledUpTo.Of(x)
+	askedEarly := record.CancelledChildrenUpTo.Of(x)
 	for _, row := range t.pending.AllRunning() {
 		if row.Position > askedEarly {
 			t.pending.CancelChild(row)
 		}
 	}
 	// Remove CancelledUpTo, so that a later Terminate cancels all children that are still running then.
-	record.CancelledUpTo.Delete(x)
+	record.CancelledChildrenUpTo.Delete(x)
 }
 
 // isClosing reports whether the run has been cancelled or has failed, so that only its cleanup is left.

@@ -19,7 +19,7 @@ import (
 // Hold implements [turn.Questions]. It adds a copy of e that is due at until to the next commit.
 func (t *runTurn) Hold(e turn.Event, until time.Time) {
 	c := &t.pending.Commit
-	c.Sends = append(c.Sends, record.Hold(*e.InboxEntry, until))
+	c.Sends = append(c.Sends, record.DeferQuestion(*e.InboxEntry, until))
 }
 
 // Held implements [turn.Questions]. It finds the questions in the inbox that are held beyond the time after, and passes
@@ -54,8 +54,8 @@ func (t *runTurn) Held(after time.Time, each func([]turn.Event) error) error {
 	return nil
 }
 
-// wasHeld reports whether e is a copy of a question that [record.Hold] has made.
-func wasHeld(e *store.InboxEntry) bool { return !record.HeldUntil(&e.Event).IsZero() }
+// wasHeld reports whether e is a copy of a question that [record.DeferQuestion] has made.
+func wasHeld(e *store.InboxEntry) bool { return !record.DeferredUntil(&e.Event).IsZero() }
 
 // overtakesHeld reports whether a turn for the question e might answer it before earlier questions that are held.
 //
@@ -64,10 +64,10 @@ func wasHeld(e *store.InboxEntry) bool { return !record.HeldUntil(&e.Event).IsZe
 // would run the step and answer e first. A question that has had a turn before does not count as overtaking.
 func overtakesHeld(h runlog.Header, e *store.InboxEntry) bool {
 	const timeToReachStep = time.Second // a generous estimate of how long a turn takes to get to its step
-	hasHeldQuestions := h.HeldUntil != 0
-	heldUntil, timerDue := time.UnixMicro(h.HeldUntil), time.UnixMicro(h.Wake)
+	hasHeldQuestions := h.DeferredUntil != 0
+	heldUntil, timerDue := time.UnixMicro(h.DeferredUntil), time.UnixMicro(h.Wake)
 	areHeldForTimer := hasHeldQuestions && heldUntil.Sub(timerDue).Abs() < time.Millisecond
-	hadTurnBefore := e.Replayed || h.Holding == e.Event.ID
+	hadTurnBefore := e.Replayed || h.EventInProgress == e.Event.ID
 	isAheadInInbox := e.At.Before(heldUntil)
 	mayEndBackoff := isAheadInInbox && time.Until(heldUntil) < timeToReachStep
 	return areHeldForTimer && !hadTurnBefore && mayEndBackoff
@@ -76,7 +76,7 @@ func overtakesHeld(h runlog.Header, e *store.InboxEntry) bool {
 // holdBehindOthers holds the question e until the other held questions are due, instead of giving the run a turn. That
 // keeps the questions in order: see [overtakesHeld].
 func holdBehindOthers(s *effects.Step, h runlog.Header, e *store.InboxEntry) {
-	s.Commit.Sends = append(s.Commit.Sends, record.Hold(*e, time.UnixMicro(h.HeldUntil)))
+	s.Commit.Sends = append(s.Commit.Sends, record.DeferQuestion(*e, time.UnixMicro(h.DeferredUntil)))
 	keepPosition(s.Commit.Execution)
 }
 
@@ -104,7 +104,7 @@ func delegationHasExpired(e *store.InboxEntry) bool {
 		return false
 	}
 	return time.Since(e.Event.CreatedTime) > delegationPeriod &&
-		time.Since(record.HeldUntil(&e.Event)) > delegationPeriod
+		time.Since(record.DeferredUntil(&e.Event)) > delegationPeriod
 }
 
 // newMarkerPeriod is how long a marker counts as new in [executor.Declines]. It is well above the time between two
@@ -133,9 +133,9 @@ func leaveToNewerCode(s *effects.Step, h runlog.Header, e *store.InboxEntry) err
 	}
 	x := s.Commit.Execution
 	until := time.Now().Add(delegationPause).Truncate(time.Millisecond)
-	s.Commit.Sends = append(s.Commit.Sends, record.Hold(*e, until))
-	// HeldUntil tells later turns that there are held questions. A copy of the run in memory would not know that.
-	h.HeldUntil = max(h.HeldUntil, until.UnixMicro())
+	s.Commit.Sends = append(s.Commit.Sends, record.DeferQuestion(*e, until))
+	// DeferredUntil tells later turns that there are held questions. A copy of the run in memory would not know that.
+	h.DeferredUntil = max(h.DeferredUntil, until.UnixMicro())
 	invalidateCopyInMemory(&h)
 	keepPosition(x)
 	return fault.Permanent(record.SetRunHeader(x, h))

@@ -14,7 +14,7 @@ import (
 func (ex *executor) warnOfIgnoredInput(e *store.InboxEntry) {
 	x := ex.handlers.PendingCommit().Execution
 	isStartOfThisWorkflow := e.Event.Kind == record.StartKind && x.DefinitionID == ex.def.Name
-	if !isStartOfThisWorkflow || record.IsWithdrawn(x, e) {
+	if !isStartOfThisWorkflow || record.IsCancelledEvent(x, e) {
 		return
 	}
 	h, begun, err := runlog.HeaderOf(x)

@@ -26,7 +26,7 @@ func (ex *executor) postponeForNextRun(e *store.InboxEntry) error {
 	x := s.Commit.Execution
 	record.PrepareUnrelatedCommit(x) // The run does not move, so its stored position must stay valid.
 	record.MarkNextRunWaits(x)
-	s.Commit.Sends = append(s.Commit.Sends, record.PutOff(*e, time.Now().Add(nextRunDelay)))
+	s.Commit.Sends = append(s.Commit.Sends, record.DeferToNextRun(*e, time.Now().Add(nextRunDelay)))
 	return ex.handlers.AddStep(s)
 }
 
@@ -39,7 +39,7 @@ func (t *runTurn) releaseNextRun() error {
 	}
 	var events []store.InboxEntry
 	err := t.executor.visitLasting(func(e *store.InboxEntry) {
-		if !e.Parked && record.IsPutOff(&e.Event) {
+		if !e.Parked && record.IsDeferredToNextRun(&e.Event) {
 			events = append(events, *e)
 		}
 	})
@@ -51,7 +51,7 @@ func (t *runTurn) releaseNextRun() error {
 	slices.SortFunc(events, func(a, b store.InboxEntry) int { return cmp.Compare(record.SeqOf(&a), record.SeqOf(&b)) })
 	for _, e := range events {
 		c.Take(&e)
-		c.Sends = append(c.Sends, record.Release(e, record.FirstDue(&events[0])))
+		c.Sends = append(c.Sends, record.EndDeferral(e, record.FirstDue(&events[0])))
 	}
 	return nil
 }

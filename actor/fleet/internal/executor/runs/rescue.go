@@ -17,7 +17,7 @@ import (
 func keepOnlyOutcomes(entries []*runlog.Entry) []*runlog.Entry {
 	return slices.DeleteFunc(entries, func(e *runlog.Entry) bool {
 		runsCode := e.Kind == runlog.Step || e.Kind == runlog.Undo
-		hasFailed := e.State == runlog.Failed && !e.Withdrawn
+		hasFailed := e.State == runlog.Failed && !e.CancelledByFunction
 		hasOutcome := e.State == runlog.Done || hasFailed
 		return !runsCode || !hasOutcome
 	})
@@ -92,10 +92,10 @@ func (ex *executor) storeMatchingOutcomes(x *store.Execution, outcomes []*runlog
 
 // endsRunningAttempt reports whether outcome belongs to an attempt that journal shows as running.
 func endsRunningAttempt(outcome *runlog.Entry, journal []*runlog.Entry) bool {
-	if outcome.Place >= len(journal) {
+	if outcome.Index >= len(journal) {
 		return false
 	}
-	stored := journal[outcome.Place]
+	stored := journal[outcome.Index]
 	isSameRunningStep := stored.Name == outcome.Name && stored.State == runlog.Running
 	// Attempts counts the attempts that have ended, so the outcome counts one more than the running entry.
 	return isSameRunningStep && stored.Attempts+1 == outcome.Attempts

@@ -88,7 +88,7 @@ func (t *runTurn) Save(h runlog.Header, changed []*runlog.Entry) error {
 	// If the turn's event is a question and the header records it as taken, no later attempt will answer it again. Its
 	// rejection is then final, and can be stored.
 	question := &t.call.Event.Event
-	if h.Holding == question.ID {
+	if h.EventInProgress == question.ID {
 		for _, r := range t.finalReplies {
 			replies.Add(&s.Commit, question, r)
 		}
@@ -169,7 +169,7 @@ func (t *runTurn) writeJournal(h runlog.Header, changed []*runlog.Entry, require
 	ex := t.executor
 	ex.runStartID = h.Start
 	ex.unsavedEntries = t.alreadyInJournal(changed)
-	ex.omittable = omission{effects: h.Dispensable, eventSeq: t.call.Event.Seq}
+	ex.omittable = omission{effects: h.OmitsIfRefused, eventSeq: t.call.Event.Seq}
 	return fault.Permanent(runlog.Write(ex.store.Sync(), &t.pending.Commit, h, changed, requiredEvent))
 }
 
@@ -177,7 +177,7 @@ func (t *runTurn) writeJournal(h runlog.Header, changed []*runlog.Entry, require
 // stored separately after a failed commit. That leaves out steps that began without a commit. changed must be in the
 // journal's order.
 func (t *runTurn) alreadyInJournal(changed []*runlog.Entry) []*runlog.Entry {
-	comparePlace := func(e *runlog.Entry, place int) int { return e.Place - place }
+	comparePlace := func(e *runlog.Entry, place int) int { return e.Index - place }
 	firstNew, _ := slices.BinarySearchFunc(changed, t.storedEntries, comparePlace)
 	return slices.Clip(changed[:firstNew])
 }

@@ -96,7 +96,7 @@ func (ex *executor) retryRun(e *store.InboxEntry) error {
 		if h.RetryFrom == "" {
 			return fault.Permanent(fmt.Errorf("%w: the run has no step to retry from", record.ErrRefused))
 		}
-		s.TakeBackFailure(x) // Remove the replies that report the failure, so that a repeated call waits again.
+		s.RemoveFailureReplies(x) // Remove the replies that report the failure, so that a repeated call waits again.
 		record.Reopen(x)
 	} else {
 		canContinue := begun && (x.Status == store.StatusRunning || record.IsHaltedBy(x, e))

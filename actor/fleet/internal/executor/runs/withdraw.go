@@ -24,8 +24,8 @@ func (t *runTurn) ServesAnother() bool {
 
 func (t *runTurn) RunningChildren() int { return t.pending.Running() }
 
-// Withdraw implements [turn.Calls]. It adds an urgent request to cancel the callee to the next commit, with a mark that
-// limits the request to this one call.
+// Withdraw implements [turn.Calls]. It adds an urgent request to cancel the callee to the next commit, with a token
+// that limits the request to this one call.
 func (t *runTurn) Withdraw(call *runlog.Entry) error {
 	s := t.pending
 	s.SendUrgent(call.Definition, call.Child, record.CancelKind)

@@ -117,8 +117,8 @@ type Questions interface {
 	// Answer replies to a question with the next commit.
 	Answer(e Event, value json.RawMessage) error
 	// Reject replies to a question with the rejection why. The reply is stored by the commit that removes the question,
-	// or that names it in [runlog.Header.Holding]. If why is not a rejection, or nobody waits for a reply, Reject
-	// returns an error that matches record.ErrRefused.
+	// or that names it in [runlog.Header.EventInProgress]. If why is not a rejection, or nobody waits for a reply,
+	// Reject returns an error that matches record.ErrRefused.
 	Reject(e Event, why error) error
 	// Hold postpones a question: the next commit sends it again, due at until. That commit must also remove the
 	// original event.

@@ -12,12 +12,12 @@ import (
 // Such a child is therefore identified by a token, which is the id of its start event. The parent stores the token as
 // the child's Key. The start, the end and a request to cancel all carry it.
 
-// ParentMarkKey holds the child's token, in the child's History and in the Meta of its end. It is exported for SQL.
-const ParentMarkKey = "quorate_parent_mark"
+// ChildTokenKey holds the child's token, in the child's History and in the Meta of its end. It is exported for SQL.
+const ChildTokenKey = "quorate_parent_mark"
 
 // ChosenBy returns the id of x's parent if the parent has chosen x's id, and "" otherwise.
 func ChosenBy(x *store.Execution) string {
-	if x.ParentID == "" || !x.History.Has(ParentMarkKey) {
+	if x.ParentID == "" || !x.History.Has(ChildTokenKey) {
 		return ""
 	}
 	return x.ParentID
@@ -32,53 +32,54 @@ var ErrTaken = errors.New("the id is taken by another execution")
 // ClaimsID reports whether e starts a child at a chosen id, and x is not that child.
 func ClaimsID(x *store.Execution, e *store.InboxEntry) bool {
 	p, ok := ParentIn(&e.Event)
-	return ok && p.Mark != "" && !HasMark(x, p.Mark)
+	return ok && p.Token != "" && !HasChildToken(x, p.Token)
 }
 
-// HasMark reports whether x is the child with the given token.
-func HasMark(x *store.Execution, token string) bool {
-	return get[string](x.History, ParentMarkKey) == token
+// HasChildToken reports whether x is the child with the given token.
+func HasChildToken(x *store.Execution, token string) bool {
+	return get[string](x.History, ChildTokenKey) == token
 }
 
 // AddressEnd adds the child's token, if it has one, to the event that reports its end.
 func AddressEnd(end *store.Event, p Parent) {
-	if p.Mark != "" {
-		_ = end.Meta.Set(ParentMarkKey, p.Mark)
+	if p.Token != "" {
+		_ = end.Meta.Set(ChildTokenKey, p.Token)
 	}
 }
 
 // IsEndOf reports whether an end event belongs to this child, and not to an earlier child with the same id.
 func IsEndOf(child *store.Child, end *store.Event) bool {
-	token := get[string](end.Meta, ParentMarkKey)
+	token := get[string](end.Meta, ChildTokenKey)
 	return token == "" || token == child.Key
 }
 
-// SignCancel restricts a request to cancel to the child with p's token. It does nothing if p has not chosen the id.
-func SignCancel(cancel *store.Event, p Parent) {
-	if p.Mark != "" {
+// SetCancellingParent restricts a request to cancel to the child with p's token. It does nothing if p has not chosen
+// the id.
+func SetCancellingParent(cancel *store.Event, p Parent) {
+	if p.Token != "" {
 		_ = NameParent(cancel, p)
 	}
 }
 
 // Cancels reports whether a request to cancel applies to an execution with the given parent, which may be zero.
 func Cancels(cancel *store.Event, parent Parent) bool {
-	return !IsSigned(cancel) || get[Parent](cancel.Meta, ParentMeta).Mark == parent.Mark
+	return !HasCancellingParent(cancel) || get[Parent](cancel.Meta, ParentMeta).Token == parent.Token
 }
 
-// IsSigned reports whether a request to cancel comes from a parent that has chosen the child's id.
-func IsSigned(cancel *store.Event) bool { return cancel.Meta.Has(ParentMeta) }
+// HasCancellingParent reports whether a request to cancel comes from a parent that has chosen the child's id.
+func HasCancellingParent(cancel *store.Event) bool { return cancel.Meta.Has(ParentMeta) }
 
-// Overtakes reports whether x was stored for a child at a chosen id, and e starts a different job at that id.
-func Overtakes(x *store.Execution, e *store.InboxEntry) bool {
+// StartsOtherJob reports whether x was stored for a child at a chosen id, and e starts a different job at that id.
+func StartsOtherJob(x *store.Execution, e *store.InboxEntry) bool {
 	isRunning := x.Status == store.StatusRunning || x.Status == store.StatusSuspended && e.Replayed // a suspension does not block a replay
 	if x.ParentID == "" || !isRunning {
 		return false
 	}
-	if e.Event.Kind != StartKind || !x.History.Has(ParentMarkKey) {
+	if e.Event.Kind != StartKind || !x.History.Has(ChildTokenKey) {
 		return false
 	}
 	p, _ := ParentIn(&e.Event)
-	return !HasMark(x, p.Mark)
+	return !HasChildToken(x, p.Token)
 }
 
 // WithoutParent returns a copy of x without its parent and everything that it has inherited from the parent.
@@ -86,9 +87,9 @@ func WithoutParent(x *store.Execution) *store.Execution {
 	x = x.Clone()
 	x.ParentID, x.ChildID = "", ""
 	x.History.Delete(parentDefinition)
-	x.History.Delete(ParentMarkKey)
+	x.History.Delete(ChildTokenKey)
 	x.History.Delete(spawnValuesKey)
-	x.History.Delete(BehalfKey)
+	x.History.Delete(SendersParentKey)
 	x.History.Delete(prefixKey)
 	x.History.Delete(parentNotifiedKey)
 	return x
@@ -101,8 +102,8 @@ func RequeuedChild(x *store.Execution) *store.Execution {
 	SetParent(next, parent)
 	KeepPrefix(next, PrefixOf(x))
 	SetSpawnValues(next, SpawnValues(x))
-	if sendersParent := get[string](x.History, BehalfKey); sendersParent != "" {
-		_ = next.History.Set(BehalfKey, sendersParent)
+	if sendersParent := get[string](x.History, SendersParentKey); sendersParent != "" {
+		_ = next.History.Set(SendersParentKey, sendersParent)
 	}
 	return next
 }

@@ -28,8 +28,10 @@ func EarlierJob(x *store.Execution, history int) *plan.EarlierJob {
 	return RowOfJob(x, history)
 }
 
-// StaysIfWithdrawn reports whether a job that is cancelled while it waits gets a row in its id's history.
-func StaysIfWithdrawn(start *store.Event, history int) bool { return history > 1 || MendsOf(start) > 0 }
+// IsRetainedIfCancelled reports whether a job that is cancelled while it waits gets a row in its id's history.
+func IsRetainedIfCancelled(start *store.Event, history int) bool {
+	return history > 1 || MendsOf(start) > 0
+}
 
 // RowOfJob is [EarlierJob] for a job that is retained whatever its outcome. It returns nil if x has no [Job] record.
 func RowOfJob(x *store.Execution, history int) *plan.EarlierJob {
@@ -39,7 +41,7 @@ func RowOfJob(x *store.Execution, history int) *plan.EarlierJob {
 	job := get[store.Object](x.History, jobKey)
 	row := &plan.EarlierJob{
 		Ending: plan.EndedDone, Finished: x.FinishedAt.UnixMicro(), Places: max(0, history-1),
-		Parent: x.ParentID, Behalf: get[string](x.History, BehalfKey),
+		Parent: x.ParentID, Behalf: get[string](x.History, SendersParentKey),
 	}
 	if x.Status == store.StatusFailed {
 		row.Ending = plan.EndedFailed

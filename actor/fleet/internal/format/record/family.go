@@ -6,11 +6,10 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// Parent is the execution that is notified when a child ends. The child's start names it. It is stored under the names
-// of its fields.
+// Parent is the execution that is notified when a child ends. The child's start names it. Its JSON is stored.
 type Parent struct {
 	Definition, ID string
-	Mark           string `json:",omitempty"` // the child's token, if the parent has chosen the id: see [ClaimsID]
+	Token          string `json:"Mark,omitempty"` // the child's token, if the parent has chosen the id: see [ClaimsID]
 }
 
 // NameParent makes an event the start of a child.
@@ -31,14 +30,14 @@ func StartsChild(e *store.InboxEntry) bool {
 	return ok
 }
 
-// Adopt copies the prefix of e to x and, if e starts a child, also its parent and carried values. It does nothing if e
-// is nil, if x already has a parent, or if e claims an id that x already uses.
-func Adopt(x *store.Execution, e *store.InboxEntry) {
+// SetParentFromStart copies the prefix of e to x and, if e starts a child, also its parent and carried values. It does
+// nothing if e is nil, if x already has a parent, or if e claims an id that x already uses.
+func SetParentFromStart(x *store.Execution, e *store.InboxEntry) {
 	if e == nil || x.ParentID != "" {
 		return
 	}
 	p, isChild := ParentIn(&e.Event)
-	idTaken := p.Mark != "" && (HasStarted(x) || x.Status.Finished())
+	idTaken := p.Token != "" && (HasStarted(x) || x.Status.Finished())
 	if idTaken {
 		return
 	}
@@ -57,14 +56,14 @@ func Adopt(x *store.Execution, e *store.InboxEntry) {
 func SetParent(x *store.Execution, p Parent) {
 	x.ParentID, x.ChildID = p.ID, x.ID
 	_ = x.History.Set(parentDefinition, p.Definition)
-	if p.Mark != "" {
-		_ = x.History.Set(ParentMarkKey, p.Mark)
+	if p.Token != "" {
+		_ = x.History.Set(ChildTokenKey, p.Token)
 	}
 }
 
 // ParentOf returns the parent of x, and false if x has no parent in a fleet.
 func ParentOf(x *store.Execution) (Parent, bool) {
-	p := Parent{Definition: get[string](x.History, parentDefinition), ID: x.ParentID, Mark: get[string](x.History, ParentMarkKey)}
+	p := Parent{Definition: get[string](x.History, parentDefinition), ID: x.ParentID, Token: get[string](x.History, ChildTokenKey)}
 	return p, p.Definition != "" && p.ID != ""
 }
 
@@ -113,14 +112,16 @@ func EndedChild(e *store.Event) string {
 	return get[string](e.Data, "ID")
 }
 
-// Awaits reports whether x has spawned a child of this definition in a program that handles the ends of such children.
-func Awaits(x *store.Execution, definition string) bool {
+// HandlesChildEnds reports whether x has spawned a child of this definition in a program that handles the ends of such
+// children.
+func HandlesChildEnds(x *store.Execution, definition string) bool {
 	return x.History.Has(handlesChildEndsPrefix + definition)
 }
 
-// Await records that x has spawned a child of this definition in a program that handles the ends of such children.
-func Await(x *store.Execution, definition string) error {
-	if Awaits(x, definition) {
+// MarkHandlesChildEnds records that x has spawned a child of this definition in a program that handles the ends of such
+// children.
+func MarkHandlesChildEnds(x *store.Execution, definition string) error {
+	if HandlesChildEnds(x, definition) {
 		return nil
 	}
 	return x.History.Set(handlesChildEndsPrefix+definition, true)

@@ -17,20 +17,20 @@ const (
 	unstartedAt  Number = UnstartedKey
 	UnstartedKey        = inboxrow.Unstarted // for SQL
 
-	WithdrawnUpTo   Number = inboxrow.Withdrawn   // the last event that was cancelled with the execution
-	RunningChildren Number = "running_children"   // the number of children that have not ended
-	ChildRows       Number = "child_rows"         // the number of children in rows of their own
-	CancelledUpTo   Number = "children_cancelled" // the position of the last child that was asked to cancel
-	ParkedFrom      Number = inboxrow.ParkedFrom  // the first event parked after the run's end that was sent by the time the run began
-	RunVersion      Number = "run_version"        // see [SetRunVersion]
-	StateVersion    Number = "state_version"      // the number of migrations applied to the state
+	CancelledEventsUpTo   Number = inboxrow.Withdrawn   // the last event that was cancelled with the execution
+	RunningChildren       Number = "running_children"   // the number of children that have not ended
+	ChildRows             Number = "child_rows"         // the number of children in rows of their own
+	CancelledChildrenUpTo Number = "children_cancelled" // the position of the last child that was asked to cancel
+	ParkedFrom            Number = inboxrow.ParkedFrom  // the first event parked after the run's end that was sent by the time the run began
+	RunVersion            Number = "run_version"        // see [SetRunVersion]
+	StateVersion          Number = "state_version"      // the number of migrations applied to the state
 
 	HaltedByKey            = inboxrow.HaltedBy    // the id of the parked event; for SQL
 	cancelledParkedKey     = "withdrawn_parked"   // the ids of cancelled events that a replay may give, or has given, a higher number
 	noState                = inboxrow.NoState     // it continued or ended without its first event, so no handler has set its state
 	reusable               = inboxrow.Reusable    // its definition has WithReuse; for processes without the definition
 	parentDefinition       = "parent_definition"  // the definition to which its end is sent
-	handlesChildEndsPrefix = "awaits:"            // followed by a definition: see [Awaits]
+	handlesChildEndsPrefix = "awaits:"            // followed by a definition: see [HandlesChildEnds]
 	lastFailure            = inboxrow.LastFailure // it was cancelled while an event was already waiting for OnFailure
 	result                 = "result"             // the result for its parent
 	schedulePrefix         = "cron:"              // followed by a timer's name
@@ -77,15 +77,15 @@ func (n Number) Set(x *store.Execution, value int64) { _ = x.History.Set(string(
 // Delete removes the number from x's History.
 func (n Number) Delete(x *store.Execution) { x.History.Delete(string(n)) }
 
-// Withdraw records that the events up to a sequence number were cancelled with the execution. It never lowers the
-// stored number, and removes the snapshot that belonged to it.
-func Withdraw(x *store.Execution, upTo int64) {
-	WithdrawnUpTo.Set(x, max(upTo, WithdrawnUpTo.Of(x)))
+// CancelEventsUpTo records that the events up to a sequence number were cancelled with the execution. It never lowers
+// the stored number, and removes the snapshot that belonged to it.
+func CancelEventsUpTo(x *store.Execution, upTo int64) {
+	CancelledEventsUpTo.Set(x, max(upTo, CancelledEventsUpTo.Of(x)))
 	x.History.Delete(cancelSnapshotKey)
 }
 
-// SetWithdrawnParked replaces the ids of the cancelled events that are parked or were replayed.
-func SetWithdrawnParked(x *store.Execution, ids []string) {
+// SetCancelledParked replaces the ids of the cancelled events that are parked or were replayed.
+func SetCancelledParked(x *store.Execution, ids []string) {
 	x.History.Delete(cancelledParkedKey)
 	if len(ids) > 0 {
 		_ = x.History.Set(cancelledParkedKey, ids)
@@ -96,14 +96,14 @@ func cancelledParkedOf(x *store.Execution) []string {
 	return get[[]string](x.History, cancelledParkedKey)
 }
 
-// IsWithdrawn reports whether e was cancelled with the execution x. An event that a request to cancel has left to
+// IsCancelledEvent reports whether e was cancelled with the execution x. An event that a request to cancel has left to
 // OnFailure counts as cancelled only once x has finished.
-func IsWithdrawn(x *store.Execution, e *store.InboxEntry) bool {
+func IsCancelledEvent(x *store.Execution, e *store.InboxEntry) bool {
 	isLeftToOnFailure := e.ExhaustedAfter > 0 && !x.Status.Finished() && x.History.Has(lastFailure)
 	if !facts.HasWithdrawn(x.History) || IsOwn(e) || isLeftToOnFailure {
 		return false
 	}
-	isEarlier := SeqOf(e) <= WithdrawnUpTo.Of(x) && !WithdrawnAt(x).Misses(&e.Event)
+	isEarlier := SeqOf(e) <= CancelledEventsUpTo.Of(x) && !CancelSnapshotOf(x).Misses(&e.Event)
 	return isEarlier || e.Replayed && slices.Contains(cancelledParkedOf(x), e.Event.ID)
 }
 

@@ -223,8 +223,8 @@ func SendsIn(start *store.Event) string { return string(get[json.RawMessage](sta
 // MendsOf returns how often the job of a start was mended with [Job.StartAgain].
 func MendsOf(start *store.Event) int64 { return get[int64](start.Meta, mendsMeta) }
 
-// WasParentTold reports whether x is a child that runs again after its parent was notified of its failure.
-func WasParentTold(x *store.Execution) bool { return x.History.Has(parentNotifiedKey) }
+// WasParentNotified reports whether x is a child that runs again after its parent was notified of its failure.
+func WasParentNotified(x *store.Execution) bool { return x.History.Has(parentNotifiedKey) }
 
-// TellParentAgain lets a child that runs again report its next end too, since its parent may be retried.
-func TellParentAgain(x *store.Execution) { x.History.Delete(parentNotifiedKey) }
+// NotifyParentAgain lets a child that runs again report its next end too, since its parent may be retried.
+func NotifyParentAgain(x *store.Execution) { x.History.Delete(parentNotifiedKey) }

@@ -47,12 +47,12 @@ func TraceOf(e *store.Event) string { return get[string](e.Meta, traceparent) }
 // SetTrace is SetSpan for a span of which only the traceparent is known.
 func SetTrace(e *store.Event, parent string) error { return SetSpan(e, Span{Parent: parent}) }
 
-// NameFirst stores in a request to cancel the sequence number of the event that creates its execution. That saves a
+// SetCreatorSeq stores in a request to cancel the sequence number of the event that creates its execution. That saves a
 // search of the inbox.
-func NameFirst(cancel *store.Event, seq int64) { _ = cancel.Meta.Set(creatorSeqMeta, seq) }
+func SetCreatorSeq(cancel *store.Event, seq int64) { _ = cancel.Meta.Set(creatorSeqMeta, seq) }
 
-// NamedFirst returns the number that [NameFirst] has set, or 0.
-func NamedFirst(cancel *store.Event) int64 { return get[int64](cancel.Meta, creatorSeqMeta) }
+// CreatorSeq returns the number that [SetCreatorSeq] has set, or 0.
+func CreatorSeq(cancel *store.Event) int64 { return get[int64](cancel.Meta, creatorSeqMeta) }
 
 // HoldKey makes an event keep a Once key from expiring while it waits. digest is the result of [plan.KeyOfSend].
 func HoldKey(e *store.Event, digest string) { _ = e.Meta.Set(plan.HeldKey, digest) }

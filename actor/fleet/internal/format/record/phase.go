@@ -58,10 +58,10 @@ func Restarted(x *store.Execution) *store.Execution {
 	next.CreatedAt, next.ParentID, next.ChildID, next.ActivePath = time.Now(), "", "", ""
 	next.Context, next.History, next.Children = store.Object{}, store.Object{}, store.Object{}
 	unstartedAt.Set(next, x.Version)
-	if WithdrawnUpTo.In(x) {
-		Withdraw(next, WithdrawnUpTo.Of(x))
-		SpareUncommitted(next, WithdrawnAt(x))
-		SetWithdrawnParked(next, cancelledParkedOf(x))
+	if CancelledEventsUpTo.In(x) {
+		CancelEventsUpTo(next, CancelledEventsUpTo.Of(x))
+		SetCancelSnapshot(next, CancelSnapshotOf(x))
+		SetCancelledParked(next, cancelledParkedOf(x))
 	}
 	copyPriorEmitter(next, x)
 	MarkReusable(next)
@@ -120,7 +120,7 @@ const haltPrefix = "an event was parked: "
 // Halt suspends x until the parked event e has been handled.
 func Halt(x *store.Execution, e *store.InboxEntry, reason string) {
 	x.Status, x.Error = store.StatusSuspended, haltPrefix+reason
-	Adopt(x, e)
+	SetParentFromStart(x, e)
 	KeepUnstarted(x)
 	_ = x.History.Set(HaltedByKey, e.Event.ID)
 }
@@ -183,7 +183,7 @@ func IsReusable(x *store.Execution) bool { return facts.IsReusable(x.History) }
 // first step, and no worker has marked it since.
 func IsReuseUnknown(x *store.Execution) bool {
 	terminated := x.Status == store.StatusCancelled && x.Outcome == Terminated
-	return terminated && WithdrawnUpTo.In(x) && !IsReusable(x)
+	return terminated && CancelledEventsUpTo.In(x) && !IsReusable(x)
 }
 
 // MarkReusable records that an event may start x afresh once it has finished.

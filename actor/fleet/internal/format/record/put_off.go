@@ -20,18 +20,19 @@ func MarkNextRunWaits(x *store.Execution) { _ = x.History.Set(nextRunWaits, true
 // NextRunWaits reports whether [MarkNextRunWaits] was called for a run.
 func NextRunWaits(x *store.Execution) bool { return x.History.Has(nextRunWaits) }
 
-// PutOff returns the send that puts e back into the inbox, due at until. A request to cancel still treats it as the
-// same event.
-func PutOff(e store.InboxEntry, until time.Time) store.Send {
+// DeferToNextRun returns the send that puts e back into the inbox, due at until. A request to cancel still treats it as
+// the same event.
+func DeferToNextRun(e store.InboxEntry, until time.Time) store.Send {
 	_ = e.Event.Meta.Set(deferredMeta, true)
 	return sendAgain(e, until)
 }
 
-// IsPutOff reports whether an event was sent by [PutOff].
-func IsPutOff(e *store.Event) bool { return e.Meta.Has(deferredMeta) }
+// IsDeferredToNextRun reports whether an event was sent by [DeferToNextRun].
+func IsDeferredToNextRun(e *store.Event) bool { return e.Meta.Has(deferredMeta) }
 
-// Release undoes [PutOff]. It returns the send that puts e back into the inbox at the place of the past time at.
-func Release(e store.InboxEntry, at time.Time) store.Send {
+// EndDeferral undoes [DeferToNextRun]. It returns the send that puts e back into the inbox at the place of the past
+// time at.
+func EndDeferral(e store.InboxEntry, at time.Time) store.Send {
 	e.Event.Meta.Delete(deferredMeta)
 	return sendAgain(e, at)
 }

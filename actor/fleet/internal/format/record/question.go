@@ -19,16 +19,16 @@ func MarkQuestion(e *store.Event) { _ = e.Meta.Set(questionMeta, true) }
 // IsQuestion reports whether [MarkQuestion] was called for an event.
 func IsQuestion(e *store.Event) bool { return e.Meta.Has(questionMeta) }
 
-// Hold returns the send that puts a question back into the inbox, due at until. Its caller and a request to cancel
-// still treat it as the same event.
-func Hold(e store.InboxEntry, until time.Time) store.Send {
+// DeferQuestion returns the send that puts a question back into the inbox, due at until. Its caller and a request to
+// cancel still treat it as the same event.
+func DeferQuestion(e store.InboxEntry, until time.Time) store.Send {
 	MarkQuestion(&e.Event)
 	_ = e.Event.Meta.Set(deferredUntilMeta, until.UnixMilli())
 	return sendAgain(e, until)
 }
 
-// HeldUntil returns the time that [Hold] was last given for an event, or zero.
-func HeldUntil(e *store.Event) time.Time {
+// DeferredUntil returns the time that [DeferQuestion] was last given for an event, or zero.
+func DeferredUntil(e *store.Event) time.Time {
 	if !e.Meta.Has(deferredUntilMeta) {
 		return time.Time{}
 	}

@@ -21,7 +21,7 @@ func TestPhasesAsStored(t *testing.T) {
 		{func() { Resume(x) }, Running, `{"unstarted_at_version":3,"quorate_no_state":true}`},
 		{func() { TakeNoState(x); Halt(x, parked, "no") }, Halted, `{"unstarted_at_version":3,"halted_by":"e1"}`},
 		{func() { Suspend(x) }, Suspended, `{"unstarted_at_version":3}`},
-		{func() { Withdraw(x, 7); End(x, store.StatusCancelled, Terminated, "") }, Finished, `{"unstarted_at_version":3,"withdrawn_up_to":7}`},
+		{func() { CancelEventsUpTo(x, 7); End(x, store.StatusCancelled, Terminated, "") }, Finished, `{"unstarted_at_version":3,"withdrawn_up_to":7}`},
 		{func() { MarkReusable(x) }, Reusable, `{"unstarted_at_version":3,"withdrawn_up_to":7,"quorate_reusable":true}`},
 		{func() { x = Restarted(x); KeepUnstarted(x) }, Queued, `{"unstarted_at_version":9,"withdrawn_up_to":7,"quorate_reusable":true}`},
 		{func() { Begin(x) }, Running, `{"withdrawn_up_to":7,"quorate_reusable":true}`},

@@ -72,15 +72,15 @@ func (s Snapshot) Misses(e *store.Event) bool {
 	return id >= firstUnseen || slices.Contains(open, transaction)
 }
 
-// SpareUncommitted stores the snapshot of a cancellation, so that the events which the snapshot misses are not
-// cancelled. Call it after [Withdraw], whose number it reads.
-func SpareUncommitted(x *store.Execution, s Snapshot) {
-	setCutoff(x, cancelSnapshotKey, cutoff{WithdrawnUpTo.Of(x), s})
+// SetCancelSnapshot stores the snapshot of a cancellation, so that the events which the snapshot misses are not
+// cancelled. Call it after [CancelEventsUpTo], whose number it reads.
+func SetCancelSnapshot(x *store.Execution, s Snapshot) {
+	setCutoff(x, cancelSnapshotKey, cutoff{CancelledEventsUpTo.Of(x), s})
 }
 
-// WithdrawnAt returns the snapshot of the cancellation that has cancelled x's events, or "".
-func WithdrawnAt(x *store.Execution) Snapshot {
-	return snapshotFor(x, cancelSnapshotKey, WithdrawnUpTo.Of(x))
+// CancelSnapshotOf returns the snapshot of the cancellation that has cancelled x's events, or "".
+func CancelSnapshotOf(x *store.Execution) Snapshot {
+	return snapshotFor(x, cancelSnapshotKey, CancelledEventsUpTo.Of(x))
 }
 
 // SetJoinedAt records the snapshot at the end of a run that the starts up to a number have joined.

@@ -28,14 +28,14 @@ func TestSnapshotMissesOpenAndLaterTransactions(t *testing.T) {
 
 func TestEarlierReleaseMakesASnapshotVoid(t *testing.T) {
 	x := New("job", "j")
-	Withdraw(x, 11)
-	SpareUncommitted(x, "100/729:733:731")
+	CancelEventsUpTo(x, 11)
+	SetCancelSnapshot(x, "100/729:733:731")
 	late := &store.InboxEntry{Seq: 10, Send: store.Send{Event: *sentIn("100/731")}}
-	if IsWithdrawn(Restarted(x), late) {
+	if IsCancelledEvent(Restarted(x), late) {
 		t.Error("the event is withdrawn, although it was committed later")
 	}
-	WithdrawnUpTo.Set(x, 12)
-	if !IsWithdrawn(x, late) {
+	CancelledEventsUpTo.Set(x, 12)
+	if !IsCancelledEvent(x, late) {
 		t.Error("a second cancellation does not cover the event")
 	}
 }

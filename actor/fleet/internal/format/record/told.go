@@ -20,7 +20,7 @@ func RememberFailureReplies(x *store.Execution, replies []store.Reply) (recorded
 	if x.Status != store.StatusFailed || x.ParentID != "" || !IsRun(x) {
 		return false
 	}
-	all := Told(x)
+	all := FailureReplies(x)
 	for _, r := range replies {
 		if len(all) < maxFailureReplies && time.Until(r.Expires) > ReplyLife {
 			all[r.CallID], recorded = r.Expires.UnixMilli(), true
@@ -32,8 +32,8 @@ func RememberFailureReplies(x *store.Execution, replies []store.Reply) (recorded
 	return recorded
 }
 
-// Told returns the expiries of the replies that [RememberFailureReplies] has recorded, by call id.
-func Told(x *store.Execution) map[string]int64 {
+// FailureReplies returns the expiries of the replies that [RememberFailureReplies] has recorded, by call id.
+func FailureReplies(x *store.Execution) map[string]int64 {
 	all := get[map[string]int64](x.History, failureRepliesKey)
 	if all == nil {
 		return make(map[string]int64)
@@ -41,7 +41,7 @@ func Told(x *store.Execution) map[string]int64 {
 	return all
 }
 
-// AwaitAgain makes the calls from [Told] wait for the next end of the run.
+// AwaitAgain makes the calls from [FailureReplies] wait for the next end of the run.
 func AwaitAgain(x *store.Execution, calls map[string]int64) error {
 	x.History.Delete(failureRepliesKey)
 	if len(calls) == 0 {

@@ -13,7 +13,7 @@ const (
 
 // MarkWithdrawal turns a request to cancel into the withdrawal of one call.
 func MarkWithdrawal(request *store.Event, run CallingRun, callID string) {
-	SignCancel(request, Parent{Definition: run.Definition, ID: run.ID, Mark: callID})
+	SetCancellingParent(request, Parent{Definition: run.Definition, ID: run.ID, Token: callID})
 	_ = request.Meta.Set(withdrawsMeta, callID)
 }
 

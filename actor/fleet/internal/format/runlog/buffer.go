@@ -31,10 +31,10 @@ func addToBuffer(x *store.Execution, changed []*Entry, limit int) ([]plan.Journa
 		return nil, err
 	}
 	rows = slices.DeleteFunc(rows, func(row plan.JournalRow) bool {
-		return slices.ContainsFunc(changed, func(e *Entry) bool { return int64(e.Place) == row.Place })
+		return slices.ContainsFunc(changed, func(e *Entry) bool { return int64(e.Index) == row.Place })
 	})
 	for _, e := range changed {
-		rows = append(rows, plan.JournalRow{Place: int64(e.Place), Data: e.encode()})
+		rows = append(rows, plan.JournalRow{Place: int64(e.Index), Data: e.encode()})
 	}
 	size := 0
 	for _, row := range rows {
@@ -64,11 +64,11 @@ func appendBuffered(rows []plan.JournalRow, x *store.Execution) ([]plan.JournalR
 		return nil, broken(err)
 	}
 	for key, data := range jsontext.Parts(buffer.Raw()) {
-		place, err := strconv.ParseInt(jsontext.Unquote(key), 10, 32)
-		if err != nil || place < 0 || slices.ContainsFunc(rows, func(row plan.JournalRow) bool { return row.Place == place }) {
+		index, err := strconv.ParseInt(jsontext.Unquote(key), 10, 32)
+		if err != nil || index < 0 || slices.ContainsFunc(rows, func(row plan.JournalRow) bool { return row.Place == index }) {
 			return nil, broken(fmt.Sprintf("bad or repeated place %.50s", key))
 		}
-		rows = append(rows, plan.JournalRow{Place: place, Data: data})
+		rows = append(rows, plan.JournalRow{Place: index, Data: data})
 	}
 	return rows, nil
 }

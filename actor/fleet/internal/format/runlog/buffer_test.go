@@ -38,7 +38,7 @@ func TestEachCommitStoresTheWholeJournal(t *testing.T) {
 	var want []*Entry
 	var kept, overflowed int
 	for place := range 100 {
-		added := &Entry{Place: place, Kind: Input, State: Done}
+		added := &Entry{Index: place, Kind: Input, State: Done}
 		changed := []*Entry{added}
 		if place > 0 {
 			earlier := want[max(0, place-1-random.IntN(4))]

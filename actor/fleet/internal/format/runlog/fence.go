@@ -28,8 +28,8 @@ func (e *Entry) isStoredFence() bool {
 // back.
 func WithoutFence(entries []*Entry) []*Entry {
 	entries = slices.DeleteFunc(entries, func(e *Entry) bool { return e.Kind == Fence })
-	for place, e := range entries {
-		e.Place = place
+	for index, e := range entries {
+		e.Index = index
 	}
 	return entries
 }

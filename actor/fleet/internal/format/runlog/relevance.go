@@ -28,14 +28,14 @@ func (h *Header) ByRelevance(entries []*Entry) []*Entry {
 	rank := func(e *Entry) int {
 		return slices.Index([]bool{e.State == Parked, e.IsInBackoff(), e.State == Running, e.IsAwaited(), e == failed, true}, true)
 	}
-	return slices.SortedFunc(slices.Values(entries), func(a, b *Entry) int { return cmp.Or(rank(a)-rank(b), b.Place-a.Place) })
+	return slices.SortedFunc(slices.Values(entries), func(a, b *Entry) int { return cmp.Or(rank(a)-rank(b), b.Index-a.Index) })
 }
 
 // FailedStep returns the step whose error the function has returned, or else the last step that failed before the run
 // did. It returns nil if there is none.
 func (h *Header) FailedStep(entries []*Entry) (last *Entry) {
 	for _, e := range entries {
-		isFailedStep := e.State == Failed && e.Kind != Message && !e.Withdrawn
+		isFailedStep := e.State == Failed && e.Kind != Message && !e.CancelledByFunction
 		followsFailure := e.IsCancelledChild && h.Closed != 0 && e.Ended >= h.Closed
 		if h.Failure != nil && isFailedStep && !followsFailure {
 			last = e

@@ -39,12 +39,12 @@ func Read(ctx context.Context, s *store.Store, x *store.Execution, n int) (entri
 	for _, row := range buffer {
 		texts[row.Place] = row.Data
 	}
-	for place := range n {
+	for index := range n {
 		broken := func(why any) error {
-			return &store.InvalidDataError{ID: x.ID, Reason: fmt.Sprintf("entry %d of the journal: %v", place, why)}
+			return &store.InvalidDataError{ID: x.ID, Reason: fmt.Sprintf("entry %d of the journal: %v", index, why)}
 		}
-		if _, found := texts[int64(place)]; !found {
-			page, err := hidden.Of(s).Journal(ctx, x.ID, int64(place), int64(min(n, place+pageRows)))
+		if _, found := texts[int64(index)]; !found {
+			page, err := hidden.Of(s).Journal(ctx, x.ID, int64(index), int64(min(n, index+pageRows)))
 			if err != nil {
 				return nil, fmt.Errorf("read the journal of %q: %w", x.ID, err)
 			}
@@ -54,12 +54,12 @@ func Read(ctx context.Context, s *store.Store, x *store.Execution, n int) (entri
 				}
 			}
 		}
-		text, found := texts[int64(place)]
+		text, found := texts[int64(index)]
 		if !found {
 			return entries, broken("it is missing")
 		}
-		delete(texts, int64(place))
-		e, err := Decode(place, text)
+		delete(texts, int64(index))
+		e, err := Decode(index, text)
 		if err != nil {
 			return entries, broken(err)
 		}

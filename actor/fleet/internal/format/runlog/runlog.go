@@ -54,16 +54,16 @@ type Header struct {
 	// Build identifies the program that has added all entries from the index BuildFrom on.
 	Build     string `json:"build,omitempty"`
 	BuildFrom int    `json:"build_from,omitempty"`
-	// OrderFrom is the index from which entries have [Entry.Skips] and [Entry.After]. Release 0.3 wrote none of these
-	// three fields.
+	// OrderFrom is the index from which entries have [Entry.LastUnreached] and [Entry.After]. Release 0.3 wrote none of
+	// these three fields.
 	OrderFrom int `json:"order_from,omitempty"`
 	// Labels represent the labels that the function has set, by name, so that a replay does not write them again.
 	Labels map[string]string `json:"labels,omitempty"`
-	// Holding is the id of a message or question that the run has accepted, and whose turn has not ended. The journal
-	// has the same information, but only until the run continues as new.
-	Holding string `json:"holding,omitempty"`
-	// HeldUntil is when the deferred calls that wait for the run are due, or 0.
-	HeldUntil int64 `json:"held_until,omitempty"`
+	// EventInProgress is the id of a message or question that the run has accepted, and whose turn has not ended. The
+	// journal has the same information, but only until the run continues as new.
+	EventInProgress string `json:"holding,omitempty"`
+	// DeferredUntil is when the deferred calls that wait for the run are due, or 0.
+	DeferredUntil int64 `json:"held_until,omitempty"`
 	// Looked is when the run last polled for the replies to its calls.
 	Looked int64 `json:"looked,omitempty"`
 	// Closed is when the run was cancelled or failed, if it then had children or calls to wait for.
@@ -74,8 +74,8 @@ type Header struct {
 	CancelledTwice bool `json:"cancelled_twice,omitempty"`
 	// Omits selects the effects that the run drops once it is cancelled, because the database has refused some.
 	Omits Effects `json:"omits,omitempty"`
-	// Dispensable is the value that Omits gets if the commit with this header is refused. It is not stored.
-	Dispensable Effects `json:"-"`
+	// OmitsIfRefused is the value that Omits gets if the commit with this header is refused. It is not stored.
+	OmitsIfRefused Effects `json:"-"`
 	// LateBytes is the room that messages have taken in the journal since the run failed.
 	LateBytes int `json:"late_bytes,omitempty"`
 	// LoggedUpTo is the index of the entry for which the function last paused, and LoggedAll is true if the function
@@ -176,8 +176,8 @@ const (
 
 // Entry is a row of the journal. Once it has ended, only a retry of the run changes it.
 type Entry struct {
-	// Place counts from 0, in the order in which entries began.
-	Place int `json:"-"`
+	// Index counts from 0, in the order in which entries began.
+	Index int `json:"-"`
 	// Name is unique in the run, except for messages: see [Name].
 	Name  string `json:"name"`
 	Kind  Kind   `json:"kind"`
@@ -190,36 +190,37 @@ type Entry struct {
 	Clock int64 `json:"clock,omitempty"`
 	// Order numbers messages and the ends of children as they were stored, from 1. Release 0.3 did not write it.
 	Order int `json:"order,omitempty"`
-	// Attempts counts the attempts that have ended. Forgiven counts the ones before an operator's last retry.
-	Attempts int `json:"attempts,omitempty"`
-	Forgiven int `json:"forgiven,omitempty"`
+	// Attempts counts the attempts that have ended. AttemptsBeforeRetry counts the ones before an operator's last
+	// retry.
+	Attempts            int `json:"attempts,omitempty"`
+	AttemptsBeforeRetry int `json:"forgiven,omitempty"`
 	// Child is the id of a child that has started, or of a called execution. Definition is set only for the latter.
 	Child      string `json:"child,omitempty"`
 	Definition string `json:"definition,omitempty"`
 	// Event is the id of the event of a message, a call or an answer.
 	Event string `json:"event,omitempty"`
-	// Skips is the index of the latest entry that the function had not reached when it added this one, or 0.
-	Skips int `json:"skips,omitempty"`
+	// LastUnreached is the index of the latest entry that the function had not reached when it added this one, or 0.
+	LastUnreached int `json:"skips,omitempty"`
 	// After is the index of the entry that the function reached just before a marker. Missed is true if code without
 	// the marker has added entries since code with the marker last checked it.
 	After  int  `json:"after,omitempty"`
 	Missed bool `json:"missed,omitempty"`
-	// OtherWay has the unnumbered names of the steps that would have followed a marker with the other answer. Releases
-	// up to 0.5 did not write it.
-	OtherWay []string `json:"other_way,omitempty"`
+	// OtherBranch has the unnumbered names of the steps that would have followed a marker with the other answer.
+	// Releases up to 0.5 did not write it.
+	OtherBranch []string `json:"other_way,omitempty"`
 	// Key ends a step's idempotency key, if its name does not.
 	Key string `json:"key,omitempty"`
 	// Digest is a hash of a child's name and input.
 	Digest string `json:"digest,omitempty"`
-	// Fitted is true if a value from outside the run is typed, or had the fields of the type that first read it.
-	// Otherwise Declared has the paths of that type's fields. Release 0.4 dropped the paths, and set Fitted unless the
-	// value looked renamed.
-	Fitted   bool     `json:"fitted,omitempty"`
-	Declared []string `json:"declared,omitempty"`
+	// MatchedType is true if a value from outside the run is typed, or had the fields of the type that first read it.
+	// Otherwise Declared has the paths of that type's fields. Release 0.4 dropped the paths, and set MatchedType unless
+	// the value looked renamed.
+	MatchedType bool     `json:"fitted,omitempty"`
+	Declared    []string `json:"declared,omitempty"`
 	// Final is true for an Undo that also runs after success.
 	Final bool `json:"final,omitempty"`
-	// Withdrawn is true if the function has cancelled the entry's future.
-	Withdrawn bool `json:"withdrawn,omitempty"`
+	// CancelledByFunction is true if the function has cancelled the entry's future.
+	CancelledByFunction bool `json:"withdrawn,omitempty"`
 	// Settled is true for a call that the function has cancelled, if its reply has arrived since, or if the run has
 	// closed without withdrawing it.
 	Settled bool `json:"settled,omitempty"`
@@ -240,7 +241,7 @@ func (e *Entry) Open() bool { return e.State == Waiting || e.State == Running ||
 // cancelled.
 func (e *Entry) IsUnanswered() bool {
 	wasSent := e.Kind == Call && e.Event != ""
-	mayTakeEffect := e.State == Running || e.Withdrawn && !e.Settled
+	mayTakeEffect := e.State == Running || e.CancelledByFunction && !e.Settled
 	return wasSent && mayTakeEffect
 }
 
@@ -283,21 +284,21 @@ func (e *Entry) encode() string {
 	number(`,"clock":`, e.Clock)
 	number(`,"order":`, int64(e.Order))
 	number(`,"attempts":`, int64(e.Attempts))
-	number(`,"forgiven":`, int64(e.Forgiven))
+	number(`,"forgiven":`, int64(e.AttemptsBeforeRetry))
 	text(`,"child":`, e.Child)
 	text(`,"definition":`, e.Definition)
 	text(`,"event":`, e.Event)
-	number(`,"skips":`, int64(e.Skips))
+	number(`,"skips":`, int64(e.LastUnreached))
 	number(`,"after":`, int64(e.After))
 	text(`,"key":`, e.Key)
 	text(`,"digest":`, e.Digest)
 	flag(`,"missed":true`, e.Missed)
-	flag(`,"fitted":true`, e.Fitted)
+	flag(`,"fitted":true`, e.MatchedType)
 	flag(`,"final":true`, e.Final)
-	flag(`,"withdrawn":true`, e.Withdrawn)
+	flag(`,"withdrawn":true`, e.CancelledByFunction)
 	flag(`,"settled":true`, e.Settled)
 	flag(`,"cancelled_child":true`, e.IsCancelledChild)
-	texts(`,"other_way":`, e.OtherWay)
+	texts(`,"other_way":`, e.OtherBranch)
 	texts(`,"declared":`, e.Declared)
 	if len(e.Cursors) > 0 {
 		encoded, _ := json.Marshal(e.Cursors) // they are valid
@@ -314,19 +315,19 @@ func (e *Entry) encode() string {
 }
 
 // Decode reads a row.
-func Decode(place int, data string) (*Entry, error) {
-	e := &Entry{Place: place}
+func Decode(index int, data string) (*Entry, error) {
+	e := &Entry{Index: index}
 	switch err := json.Unmarshal([]byte(data), e); {
 	case err != nil:
 		return nil, err
-	case !slices.Contains([]Kind{Input, Message, Step, Undo, Sleep, Receive, Child, First, Change, Call, Answer, Exec, Publish}, e.Kind), (e.Kind == Input) != (place == 0):
+	case !slices.Contains([]Kind{Input, Message, Step, Undo, Sleep, Receive, Child, First, Change, Call, Answer, Exec, Publish}, e.Kind), (e.Kind == Input) != (index == 0):
 		return nil, fmt.Errorf("unexpected kind %.50q", e.Kind)
 	case !e.Open() && !slices.Contains([]State{Done, Failed, Cancelled}, e.State):
 		return nil, fmt.Errorf("unknown state %.50q", e.State)
 	case e.State == Failed && e.Error == nil:
 		return nil, fmt.Errorf("%.200q has failed without an error", e.Name)
 	case e.isStoredFence():
-		return &Entry{Place: place, Name: e.Name, Kind: Fence, State: Done}, nil
+		return &Entry{Index: index, Name: e.Name, Kind: Fence, State: Done}, nil
 	}
 	return e, nil
 }

@@ -15,7 +15,7 @@ type cursor struct {
 
 // Recall records that the code reads a cursor, and restores the items that were saved with it. If the attempt has used
 // the name before, it restores nothing and returns false.
-func (l *Ledger) Recall(name string, items []Item, in *Memo) (first bool) {
+func (l *Log) Recall(name string, items []Item, in *Memo) (first bool) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	g := l.caller()
@@ -36,8 +36,8 @@ func (l *Ledger) Recall(name string, items []Item, in *Memo) (first bool) {
 }
 
 // Cover returns the items that must be saved with the next cursor of a name, in addition to the ones already saved.
-// Call [Ledger.Stored] once they are. If one of the requests has failed, Cover returns its error.
-func (l *Ledger) Cover(name string, in *Memo) ([]Item, error) {
+// Call [Log.Stored] once they are. If one of the requests has failed, Cover returns its error.
+func (l *Log) Cover(name string, in *Memo) ([]Item, error) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	g := l.caller()
@@ -50,15 +50,15 @@ func (l *Ledger) Cover(name string, in *Memo) ([]Item, error) {
 	return slices.Clip(c.unstored), firstFailure(c.unstored)
 }
 
-// Stored records that the items which [Ledger.Cover] last returned for a name are saved.
-func (l *Ledger) Stored(name string) {
+// Stored records that the items which [Log.Cover] last returned for a name are saved.
+func (l *Log) Stored(name string) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	l.cursors[name].unstored = nil
 }
 
 // cover ends a page of the cursor c, and returns the page's requests.
-func (l *Ledger) cover(c *cursor, by *goroutine, in *Memo) (covered []*entry) {
+func (l *Log) cover(c *cursor, by *goroutine, in *Memo) (covered []*entry) {
 	l.pages++
 	page := slices.Concat(c.waiting, l.entries[c.next:])
 	c.waiting, c.next = nil, len(l.entries)
@@ -70,13 +70,13 @@ func (l *Ledger) cover(c *cursor, by *goroutine, in *Memo) (covered []*entry) {
 			continue
 		case !isOwn && !e.by.descendsFrom(by) && e.by.hasOnlyOtherCursors(c.name):
 			continue
-		case e.restored, e.Standing == Skipped, e.Standing == Opening:
+		case e.restored, e.Coverage == Skipped, e.Coverage == BeforeFirstCursor:
 		case !isOwn:
-			e.Standing = Beside
+			e.Coverage = OtherGoroutine
 		case c.stored:
-			e.Standing, e.Page = Skipped, l.pages
+			e.Coverage, e.Page = Skipped, l.pages
 		default:
-			e.Standing, e.Page, e.Unread = Opening, l.pages, c.unread
+			e.Coverage, e.Page, e.Unread = BeforeFirstCursor, l.pages, c.unread
 		}
 		covered = append(covered, e)
 	}

@@ -13,7 +13,7 @@ func FuzzDecode(f *testing.F) {
 		if err != nil {
 			return
 		}
-		var l Ledger
+		var l Log
 		l.Track(items, 0)
 		l.Recall("name", items, nil)
 		l.TakePending()

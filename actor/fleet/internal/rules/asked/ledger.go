@@ -10,11 +10,11 @@ import (
 	"time"
 )
 
-// Ledger holds the requests of one attempt, both the ones that it has made and the ones restored from checkpoints. The
+// Log holds the requests of one attempt, both the ones that it has made and the ones restored from checkpoints. The
 // zero value is ready to use, and it is safe for concurrent use.
 //
 // A method's *Memo parameter is the Memo of the caller's context, or nil.
-type Ledger struct {
+type Log struct {
 	mu      sync.Mutex
 	entries []*entry // in the order in which they were added
 	*tracking
@@ -39,7 +39,7 @@ type tracking struct {
 	pastPages         int // the number of pages of earlier attempts
 	early             int // the number of entries before the first Recall
 	outermost         positions
-	firstEntryDigests []string // the digests that [Ledger.Opened] has recorded
+	firstEntryDigests []string // the digests that [Log.Opened] has recorded
 
 	reserved           map[string]bool // the ids of the events that are saved in checkpoints
 	taken              map[string]bool // the ids of the events in the step
@@ -54,7 +54,7 @@ type tracking struct {
 // Track prepares the log for checkpoints. Call it once, before any method that concerns checkpoints. stored holds all
 // items in the event's checkpoints, whether or not this attempt reads them. pastPages is how often the event's cursors
 // have moved.
-func (l *Ledger) Track(stored []Item, pastPages int) {
+func (l *Log) Track(stored []Item, pastPages int) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	l.tracking = &tracking{
@@ -74,20 +74,20 @@ func (l *Ledger) Track(stored []Item, pastPages int) {
 }
 
 // Attempt returns the [Item.Attempt] of the current attempt.
-func (l *Ledger) Attempt() int64 {
+func (l *Log) Attempt() int64 {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	return l.attempt
 }
 
 // Add records a request that the code has made.
-func (l *Ledger) Add(r Request, in *Memo) {
+func (l *Log) Add(r Request, in *Memo) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	l.add(r, in)
 }
 
-func (l *Ledger) add(r Request, in *Memo) {
+func (l *Log) add(r Request, in *Memo) {
 	e := &entry{Item: Item{Request: r, Nth: len(l.entries), At: time.Now().UnixMilli()}}
 	l.entries = append(l.entries, e)
 	if l.tracking != nil {
@@ -109,7 +109,7 @@ func (t *tracking) apply(e *entry) {
 }
 
 // IsReserved reports whether an event with this id is saved in a checkpoint. l may be nil.
-func (l *Ledger) IsReserved(eventID string) bool {
+func (l *Log) IsReserved(eventID string) bool {
 	if l == nil {
 		return false
 	}
@@ -119,7 +119,7 @@ func (l *Ledger) IsReserved(eventID string) bool {
 }
 
 // Restore restores the items that were saved with the result of a Memo.
-func (l *Ledger) Restore(items []Item, in *Memo) {
+func (l *Log) Restore(items []Item, in *Memo) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	g := l.caller()
@@ -127,22 +127,22 @@ func (l *Ledger) Restore(items []Item, in *Memo) {
 	l.restore(items, g, g.within(in))
 }
 
-func (l *Ledger) restore(items []Item, by *goroutine, in *Memo) {
+func (l *Log) restore(items []Item, by *goroutine, in *Memo) {
 	var added []*entry
 	for _, item := range items {
 		// A second entry for the same item lets the enclosing checkpoints save it too.
 		e := &entry{Item: item, by: by, memo: in, restored: true}
 		l.entries = append(l.entries, e)
 		if first := l.restored[item.identity()]; first != nil {
-			if first.Standing == Beside {
-				first.Standing, first.Page = item.Standing, item.Page
+			if first.Coverage == OtherGoroutine {
+				first.Coverage, first.Page = item.Coverage, item.Page
 			}
 			continue
 		}
 		l.restored[item.identity()] = e
 		l.reserved[item.Event.ID] = true
 		added = append(added, e)
-		if item.Kind == Child && item.Standing != Skipped {
+		if item.Kind == Child && item.Coverage != Skipped {
 			l.possibleDuplicates[item.content()] = append(l.possibleDuplicates[item.content()], e)
 		}
 	}
@@ -185,7 +185,7 @@ func (t *tracking) inOrder(entries []*entry) []Item {
 // TakePending returns the requests that were restored since its last call, for the step to make.
 //
 // Checkpoints do not change the step themselves, since any goroutine may use them while the handler uses its step.
-func (l *Ledger) TakePending() (requests []Request) {
+func (l *Log) TakePending() (requests []Request) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	if l.tracking == nil {
@@ -212,16 +212,16 @@ func (t *tracking) renumberIfTaken(e *entry) {
 	e.Event.ID = hex.EncodeToString(sum[:16])
 }
 
-// MayHaveTwins reports whether [Ledger.Twin] can find anything.
-func (l *Ledger) MayHaveTwins() bool {
+// MayHaveDuplicates reports whether [Log.MatchDuplicate] can find anything.
+func (l *Log) MayHaveDuplicates() bool {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	return l.tracking != nil && len(l.possibleDuplicates) > 0
 }
 
-// Twin treats a request for a child as a repetition of a restored one, if it may be, and returns the restored child's
-// id. The code needs the id at once, so the decision cannot wait for [Ledger.Close], which corrects a wrong guess.
-func (l *Ledger) Twin(r Request, in *Memo) (id string, found bool) {
+// MatchDuplicate treats a request for a child as a repetition of a restored one, if it may be, and returns the restored
+// child's id. The code needs the id at once, so the decision cannot wait for [Log.Close], which corrects a wrong guess.
+func (l *Log) MatchDuplicate(r Request, in *Memo) (id string, found bool) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	duplicate := l.matchDuplicate(r)
@@ -246,33 +246,33 @@ func (t *tracking) matchDuplicate(r Request) *Request {
 	return new(first.Request)
 }
 
-// Account is the final list of an attempt's requests.
-type Account struct {
+// Summary is the final list of an attempt's requests.
+type Summary struct {
 	// Requests take effect, in this order. If no request was restored from a checkpoint, only the statements are
 	// listed.
 	Requests []*Request
 	// Repeated are in the step too, but only repeat requests of an earlier attempt.
 	Repeated []*Request
-	// Doubted is one of Requests that may nevertheless repeat a request of an earlier attempt, or nil.
-	Doubted *Request
+	// PossibleRepetition is one of Requests that may nevertheless repeat a request of an earlier attempt, or nil.
+	PossibleRepetition *Request
 }
 
 // Close returns the summary. Call it after the attempt has returned, when no restored request is pending.
-func (l *Ledger) Close() Account {
+func (l *Log) Close() Summary {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	var a Account
+	var summary Summary
 	if l.tracking == nil || len(l.restored) == 0 {
 		for _, e := range l.entries {
 			if e.Kind == Exec {
-				a.Requests = append(a.Requests, &e.Request)
+				summary.Requests = append(summary.Requests, &e.Request)
 			}
 		}
-		return a
+		return summary
 	}
 	for _, e := range l.entries[:l.early] {
-		if e.Standing == Outside && !e.restored {
-			e.Standing = Early
+		if e.Coverage == Uncovered && !e.restored {
+			e.Coverage = Early
 		}
 	}
 	items := make([]*Item, len(l.applied))
@@ -283,11 +283,11 @@ func (l *Ledger) Close() Account {
 	repeated := c.repetitions()
 	for _, item := range items {
 		if repeated[item] {
-			a.Repeated = append(a.Repeated, &item.Request)
+			summary.Repeated = append(summary.Repeated, &item.Request)
 		} else {
-			a.Requests = append(a.Requests, &item.Request)
+			summary.Requests = append(summary.Requests, &item.Request)
 		}
 	}
-	a.Doubted = c.possibleRepetition(repeated, l.pages, l.pastPages)
-	return a
+	summary.PossibleRepetition = c.possibleRepetition(repeated, l.pages, l.pastPages)
+	return summary
 }

@@ -48,9 +48,9 @@ func (m *Memo) runsConcurrentlyWith(other *Memo) bool {
 	return false
 }
 
-// Enter records that the calling goroutine begins the function of a Memo. token becomes [Source.Token]. [Ledger.Leave]
+// Enter records that the calling goroutine begins the function of a Memo. token becomes [Source.Token]. [Log.Leave]
 // must follow.
-func (l *Ledger) Enter(name, token string, in *Memo) *Memo {
+func (l *Log) Enter(name, token string, in *Memo) *Memo {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	g := l.caller()
@@ -67,7 +67,7 @@ func (l *Ledger) Enter(name, token string, in *Memo) *Memo {
 }
 
 // Leave records that the function has ended. A second call does nothing.
-func (l *Ledger) Leave(m *Memo) {
+func (l *Log) Leave(m *Memo) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	m.leave()
@@ -82,7 +82,7 @@ func (m *Memo) leave() {
 
 // Keep ends the function of a Memo, and returns the items that must be saved with its result. If one of the requests
 // has failed, Keep returns its error.
-func (l *Ledger) Keep(m *Memo) ([]Item, error) {
+func (l *Log) Keep(m *Memo) ([]Item, error) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	m.leave()
@@ -90,12 +90,12 @@ func (l *Ledger) Keep(m *Memo) ([]Item, error) {
 	for _, e := range l.entries[m.from:] {
 		switch {
 		case e.memo.isWithin(m):
-			if e.Standing == Outside && !e.restored && !m.hasCursor {
-				e.Standing = Skipped
+			if e.Coverage == Uncovered && !e.restored && !m.hasCursor {
+				e.Coverage = Skipped
 			}
 		case m.mayHaveStarted(e):
-			if e.Standing == Outside && !e.restored {
-				e.Standing = Beside
+			if e.Coverage == Uncovered && !e.restored {
+				e.Coverage = OtherGoroutine
 			}
 		default:
 			continue
@@ -118,7 +118,7 @@ func (m *Memo) mayHaveStarted(e *entry) bool {
 		return false
 	}
 	hasOwnCheckpoints := e.by.hadMemo || len(e.by.cursors) > 0
-	return !hasOwnCheckpoints || e.Standing != Outside
+	return !hasOwnCheckpoints || e.Coverage != Uncovered
 }
 
 // firstFailure returns the error of the first request that has failed, or nil.

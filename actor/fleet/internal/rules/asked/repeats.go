@@ -102,7 +102,7 @@ func indexRequests(items []*Item, last int64) *requestIndex {
 		}
 		c.usages[item] = shapes[shape]
 		shapes[shape].perPage[item.page()]++
-		if item.Standing == Opening || item.Standing == Outside {
+		if item.Coverage == BeforeFirstCursor || item.Coverage == Uncovered {
 			c.positionInPage[item] = sizes[item.page()]
 			sizes[item.page()]++
 		}
@@ -114,7 +114,7 @@ func indexRequests(items []*Item, last int64) *requestIndex {
 	}
 	for _, item := range items {
 		u := c.usages[item]
-		isOfLoop := item.Standing == Skipped && item.Page > 0
+		isOfLoop := item.Coverage == Skipped && item.Page > 0
 		if n := u.perPage[item.page()]; isOfLoop && (u.minPerLoopPage == 0 || n < u.minPerLoopPage) {
 			u.minPerLoopPage = n
 		}
@@ -139,8 +139,8 @@ func shareAnAttempt(items []*Item) bool {
 	return false
 }
 
-func hasStanding(s Standing) func(*Item) bool {
-	return func(i *Item) bool { return i.Standing == s }
+func hasCoverage(s Coverage) func(*Item) bool {
+	return func(i *Item) bool { return i.Coverage == s }
 }
 
 // repetitions returns the requests that only repeat one of another attempt.
@@ -165,10 +165,10 @@ func (c *requestIndex) areOneRequest(equals []*Item) bool {
 	first, u := equals[0], c.usages[equals[0]]
 	differsInTime := func(i *Item) bool { return !haveSameTimes(first, i) }
 	hasOtherPosition := func(i *Item) bool {
-		return i.Standing != Early && first.Standing != Early && c.positionInPage[i] != c.positionInPage[first]
+		return i.Coverage != Early && first.Coverage != Early && c.positionInPage[i] != c.positionInPage[first]
 	}
 	isUnread := func(i *Item) bool { return i.Unread }
-	opening := slices.IndexFunc(equals, hasStanding(Opening))
+	opening := slices.IndexFunc(equals, hasCoverage(BeforeFirstCursor))
 	switch {
 	case len(equals) == 1, shareAnAttempt(equals), first.Kind == Entry:
 		return false
@@ -176,11 +176,11 @@ func (c *requestIndex) areOneRequest(equals []*Item) bool {
 		return true
 	case !slices.ContainsFunc(equals, c.isOfLast): // every attempt makes the requests that precede the loop
 		return false
-	case slices.ContainsFunc(equals, hasStanding(Skipped)), slices.ContainsFunc(equals, differsInTime):
+	case slices.ContainsFunc(equals, hasCoverage(Skipped)), slices.ContainsFunc(equals, differsInTime):
 		return false
-	case slices.ContainsFunc(equals, hasStanding(Beside)):
+	case slices.ContainsFunc(equals, hasCoverage(OtherGoroutine)):
 		return !u.recurs
-	case slices.ContainsFunc(equals, hasStanding(Early)) && !slices.ContainsFunc(equals, isUnread):
+	case slices.ContainsFunc(equals, hasCoverage(Early)) && !slices.ContainsFunc(equals, isUnread):
 		return false
 	case opening < 0, u.recurs && slices.ContainsFunc(equals, hasOtherPosition):
 		return false
@@ -196,7 +196,7 @@ func (c *requestIndex) isOfLast(i *Item) bool { return i.Attempt == c.last }
 func (c *requestIndex) possibleRepetition(repeated map[*Item]bool, pages, pastPages int) *Request {
 	// A request before the last attempt's first cursor may repeat a request from any page of an earlier attempt.
 	mayRepeat := func(i *Item) bool {
-		isOpening := i.Standing == Opening || i.Standing == Outside && pages == 0
+		isOpening := i.Coverage == BeforeFirstCursor || i.Coverage == Uncovered && pages == 0
 		countsTwice := i.Kind.Adds() || i.Kind == Entry
 		return c.isOfLast(i) && isOpening && !repeated[i] && countsTwice
 	}
@@ -211,7 +211,7 @@ func (c *requestIndex) possibleRepetition(repeated map[*Item]bool, pages, pastPa
 	// A request with other values is suspect only if its shape occurs just in first pages, although later pages exist.
 	openedBy, pastOpenings := map[int64]bool{}, map[*usage]bool{}
 	for _, item := range c.items {
-		if item.Standing == Opening {
+		if item.Coverage == BeforeFirstCursor {
 			openedBy[item.Attempt] = true
 			if !c.isOfLast(item) && !item.Unread {
 				pastOpenings[c.usages[item]] = true

@@ -106,22 +106,22 @@ func (i Instant) time() time.Time {
 	return t.In(time.FixedZone("", i.Offset))
 }
 
-// Standing says how a checkpoint covers a request, which determines whether a later attempt makes the request again.
+// Coverage says how a checkpoint covers a request, which determines whether a later attempt makes the request again.
 // Its values are stored.
-type Standing string
+type Coverage string
 
 // The ways in which a request can be covered.
 const (
-	// Outside is a request that no checkpoint has covered.
-	Outside Standing = ""
+	// Uncovered is a request that no checkpoint has covered.
+	Uncovered Coverage = ""
 	// Early is an uncovered request from before its attempt's first Recall. Every attempt makes it.
-	Early Standing = "early"
+	Early Coverage = "early"
 	// Skipped was made in the function of a Memo, or between two cursors. No later attempt reaches that code.
-	Skipped Standing = "skipped"
-	// Opening was made before its attempt's first cursor of a name: for the first page, or before the loop.
-	Opening Standing = "opening"
-	// Beside was made by another goroutine, which may or may not have worked for the checkpoint.
-	Beside Standing = "beside"
+	Skipped Coverage = "skipped"
+	// BeforeFirstCursor was made before its attempt's first cursor of a name: for the first page, or before the loop.
+	BeforeFirstCursor Coverage = "opening"
+	// OtherGoroutine was made by another goroutine, which may or may not have worked for the checkpoint.
+	OtherGoroutine Coverage = "beside"
 )
 
 // Item is a request together with when and where it was made.
@@ -134,7 +134,7 @@ type Item struct {
 	At int64 `json:"at"`
 	// Page numbers the cursor that has covered the request, among the cursors of its attempt, from 1.
 	Page     int      `json:"page,omitzero"`
-	Standing Standing `json:"standing,omitzero"`
+	Coverage Coverage `json:"standing,omitzero"`
 	// Unread is true if the attempt had not read that cursor, so the request may be [Early] in the next attempt.
 	Unread bool `json:"unread,omitzero"`
 }

@@ -41,7 +41,7 @@ func (t *tracking) positionsIn(m *Memo) positions {
 }
 
 // Reach records that the calling goroutine has read or stored a cursor with this count, which is positive.
-func (l *Ledger) Reach(count int64, in *Memo) {
+func (l *Log) Reach(count int64, in *Memo) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	g := l.caller()
@@ -52,7 +52,7 @@ func (l *Ledger) Reach(count int64, in *Memo) {
 }
 
 // Miss records that the calling goroutine has tried to read a cursor that does not exist.
-func (l *Ledger) Miss(name string, in *Memo) {
+func (l *Log) Miss(name string, in *Memo) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	g := l.caller()
@@ -91,12 +91,12 @@ type Source struct {
 	Suffix string
 	// Token is the token of the Memo whose function is running, or empty.
 	Token string
-	// Opens is true if the entry is the first of a page. Give it to [Ledger.Opened].
+	// Opens is true if the entry is the first of a page. Give it to [Log.Opened].
 	Opens bool
 }
 
 // Emit returns the source of an entry that the calling goroutine emits.
-func (l *Ledger) Emit(in *Memo) Source {
+func (l *Log) Emit(in *Memo) Source {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	s, p := l.source(in)
@@ -108,7 +108,7 @@ func (l *Ledger) Emit(in *Memo) Source {
 }
 
 // Stretch returns the [Source.Suffix] of the work that the calling goroutine is doing.
-func (l *Ledger) Stretch(in *Memo) string {
+func (l *Log) Stretch(in *Memo) string {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	s, _ := l.source(in)
@@ -116,7 +116,7 @@ func (l *Ledger) Stretch(in *Memo) string {
 }
 
 // source returns the source and the position of the calling goroutine. The position may be nil.
-func (l *Ledger) source(in *Memo) (s Source, p *position) {
+func (l *Log) source(in *Memo) (s Source, p *position) {
 	if l.tracking == nil {
 		return s, nil
 	}
@@ -140,7 +140,7 @@ func (l *Ledger) source(in *Memo) (s Source, p *position) {
 // Opened records the digest of a page's first entry. The first entry of an attempt's first page may be a heading, which
 // a retry emits under another key. The cursor therefore saves that digest. It also saves the next equal one, which
 // proves that the entry is not a heading.
-func (l *Ledger) Opened(digest string, in *Memo) {
+func (l *Log) Opened(digest string, in *Memo) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	isFirst := len(l.firstEntryDigests) == 0

@@ -75,22 +75,22 @@ func TestAfterCleanup(t *testing.T) {
 	}{
 		{"it has ended", plain, Cancellation{Execution: ended}, CancelEnding{}, Decided},
 		{"it has ended, and may have callers", plain, Cancellation{Execution: ended, MayHaveCallers: true}, CancelEnding{Wake: true}, Decided},
-		{"it has ended, and its id is reused", reused, Cancellation{Execution: ended}, CancelEnding{Withdraw: true, Wake: true}, Decided},
+		{"it has ended, and its id is reused", reused, Cancellation{Execution: ended}, CancelEnding{CancelEvents: true, Wake: true}, Decided},
 		{"OnCancel lets it go on", reused, Cancellation{Execution: goesOn, MayHaveCallers: true}, CancelEnding{}, Decided},
 		{"a run compensates", workflow, Cancellation{Execution: goesOn}, CancelEnding{}, Decided},
-		{"a run at a reused id compensates", reusedWorkflow, Cancellation{Execution: goesOn}, CancelEnding{Withdraw: true}, Decided},
+		{"a run at a reused id compensates", reusedWorkflow, Cancellation{Execution: goesOn}, CancelEnding{CancelEvents: true}, Decided},
 
 		{"it has ended before its first event", plain, Cancellation{Execution: ended, First: true}, CancelEnding{}, LacksParkedCreator},
 		{"which is not parked", plain, Cancellation{Execution: ended, First: true, ParkedCreator: none}, CancelEnding{}, Decided},
-		{"which is parked", plain, Cancellation{Execution: ended, First: true, ParkedCreator: Known(start(1))}, CancelEnding{Withdraw: true}, Decided},
+		{"which is parked", plain, Cancellation{Execution: ended, First: true, ParkedCreator: Known(start(1))}, CancelEnding{CancelEvents: true}, Decided},
 
 		{"it goes on, and its first event is due", plain, Cancellation{Execution: goesOn, First: true, Creator: Known(start(1))}, CancelEnding{Repeat: true}, Decided},
 		{"the request has waited its turn", reused,
-			Cancellation{Request: request(9, inTurn), Execution: goesOn, First: true, Creator: Known(start(1))}, CancelEnding{End: true, Withdraw: true, Wake: true}, Decided},
+			Cancellation{Request: request(9, inTurn), Execution: goesOn, First: true, Creator: Known(start(1))}, CancelEnding{End: true, CancelEvents: true, Wake: true}, Decided},
 		{"the first event is due later", plain,
 			Cancellation{Execution: goesOn, First: true, Creator: Known(start(1, delayed)), ParkedCreator: none}, CancelEnding{End: true}, Decided},
 		{"the first event is parked", plain,
-			Cancellation{Execution: goesOn, First: true, Creator: Known(start(1, parked)), ParkedCreator: Known(start(1, parked))}, CancelEnding{End: true, Withdraw: true}, Decided},
+			Cancellation{Execution: goesOn, First: true, Creator: Known(start(1, parked)), ParkedCreator: Known(start(1, parked))}, CancelEnding{End: true, CancelEvents: true}, Decided},
 		{"it was stored only to be suspended", plain, Cancellation{Execution: goesOn, First: true, ParkedCreator: none}, CancelEnding{End: true}, Decided},
 	} {
 		c.facts.Request = cmp.Or(c.facts.Request, request(9))

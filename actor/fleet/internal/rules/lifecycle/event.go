@@ -106,7 +106,7 @@ func (r *Rules) Decide(x *store.Execution, first bool, stopped []string, e *stor
 
 // holdsID reports whether x's id is unavailable to the child that start would begin, even if x is only queued.
 func (r *Rules) holdsID(x *store.Execution, start *store.InboxEntry) bool {
-	return !r.Owns(x) || x.ParentID != "" || record.IsWithdrawn(x, start)
+	return !r.Owns(x) || x.ParentID != "" || record.IsCancelledEvent(x, start)
 }
 
 // input classifies an event as one of the table's inputs.
@@ -124,7 +124,7 @@ func (r *Rules) input(x *store.Execution, e *store.InboxEntry) Input {
 		return Claim
 	case finished && record.StartsChild(e): // before the end it is like any other start
 		return ChildStart
-	case r.Reuse && record.IsWithdrawn(x, e):
+	case r.Reuse && record.IsCancelledEvent(x, e):
 		return Withdrawn
 	case r.MayCreate(e) && !(finished && belongsToRun(x, e)):
 		return Creating

@@ -67,7 +67,7 @@ func IsOpenJob(x *store.Execution, e *store.InboxEntry) bool {
 	case x == nil:
 		return true
 	}
-	return !record.IsWithdrawn(x, e) && !IsSuperseded(x, e)
+	return !record.IsCancelledEvent(x, e) && !IsSuperseded(x, e)
 }
 
 // sameInstant exceeds the difference between two stored times of one instant. They can differ because an execution's

@@ -21,14 +21,14 @@ func (r *Rules) Restarts(x *store.Execution, e *store.InboxEntry) bool {
 	if !isReusable || table[r.input(x, e)][record.Reusable] != Restart {
 		return false
 	}
-	isCancelledChild := record.ClaimsID(x, e) && record.IsWithdrawn(x, e)
+	isCancelledChild := record.ClaimsID(x, e) && record.IsCancelledEvent(x, e)
 	return !isCancelledChild && record.WithdrawnCall(&e.Event) == ""
 }
 
 // MayRestart reports whether an event is for the next run of a finished execution, as far as that is known without the
 // definition.
 func MayRestart(x *store.Execution, e *store.InboxEntry) bool {
-	if e.DefinitionID != x.DefinitionID || record.IsOwn(e) || record.IsWithdrawn(x, e) {
+	if e.DefinitionID != x.DefinitionID || record.IsOwn(e) || record.IsCancelledEvent(x, e) {
 		return false
 	}
 	if record.StartsChild(e) {
@@ -115,13 +115,13 @@ func IsObsolete(l *Leftover) (bool, MissingFact) {
 		return true, Decided
 	}
 	// Earlier releases have not named the parked events that they cancelled.
-	return record.IsWithdrawn(x, e) && !record.StartsChild(e), Decided
+	return record.IsCancelledEvent(x, e) && !record.StartsChild(e), Decided
 }
 
 // CancelsNothing reports whether a parked request to cancel covers no event that waits for the next run.
 func CancelsNothing(l *Leftover) (bool, MissingFact) {
 	switch {
-	case l.Event.Seq <= record.WithdrawnUpTo.Of(l.Stored):
+	case l.Event.Seq <= record.CancelledEventsUpTo.Of(l.Stored):
 		return true, Decided
 	case !l.Covered.IsKnown:
 		return false, LacksCovered
@@ -132,7 +132,7 @@ func CancelsNothing(l *Leftover) (bool, MissingFact) {
 // Covers reports whether the parked request to cancel covers an event that no other cancellation has covered.
 func (l *Leftover) Covers(e *store.InboxEntry) bool {
 	isCovered := wasAcceptedBefore(e, l.Event, record.SnapshotOf(&l.Event.Event)) || e.Replayed
-	return isCovered && !record.IsOwn(e) && !record.IsWithdrawn(l.Stored, e)
+	return isCovered && !record.IsOwn(e) && !record.IsCancelledEvent(l.Stored, e)
 }
 
 // Target is what is known about a stored execution on which an operator acts.
@@ -176,7 +176,7 @@ func DecideAction(in Input, t *Target) (ActionDecision, MissingFact) {
 	switch t.Verdict(in) {
 	case Restart, Hurry:
 	case Ignore:
-		mayBeReusable := t.Rules == nil && record.WithdrawnUpTo.In(t.Stored)
+		mayBeReusable := t.Rules == nil && record.CancelledEventsUpTo.In(t.Stored)
 		if in != Terminate || !mayBeReusable {
 			return ChangeNothing, Decided
 		}
@@ -193,17 +193,17 @@ func DecideAction(in Input, t *Target) (ActionDecision, MissingFact) {
 	return ifNextRunWaits, Decided
 }
 
-// TerminationWithdraws reports whether Terminate has to cancel the waiting events, so that they do not restart x.
+// TerminationCancelsEvents reports whether Terminate has to cancel the waiting events, so that they do not restart x.
 // Before the first step, the execution does not show whether its id can be reused.
-func TerminationWithdraws(x *store.Execution) bool {
-	return !record.HasStarted(x) || record.IsReusable(x) || record.WithdrawnUpTo.In(x)
+func TerminationCancelsEvents(x *store.Execution) bool {
+	return !record.HasStarted(x) || record.IsReusable(x) || record.CancelledEventsUpTo.In(x)
 }
 
 // IsOver reports whether an execution has finished, and no event waits that begins its next run.
 func IsOver(t *Target) (bool, MissingFact) {
 	x := t.Stored
 	// Before the first step, only the definition shows whether the id may be reused.
-	mayLackMark := record.WithdrawnUpTo.In(x) && (t.Rules == nil || t.Rules.Reuse)
+	mayLackMark := record.CancelledEventsUpTo.In(x) && (t.Rules == nil || t.Rules.Reuse)
 	switch {
 	case On(Delete, x) != Remove:
 		return false, Decided

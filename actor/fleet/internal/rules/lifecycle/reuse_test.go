@@ -64,9 +64,9 @@ func TestWhatReuseAsksOfACommit(t *testing.T) {
 		{"starts join a run that ends", reusedWorkflow.LetsStartsJoin(runlog.Header{}), true},
 		{"unless it was cancelled", reusedWorkflow.LetsStartsJoin(runlog.Header{Cancelled: true}), false},
 
-		{"Terminate before the first step withdraws", TerminationWithdraws(unstored()), true},
-		{"and so it does at a reused id", TerminationWithdraws(stored(record.MarkReusable)), true},
-		{"but not at another", TerminationWithdraws(stored()), false},
+		{"Terminate before the first step withdraws", TerminationCancelsEvents(unstored()), true},
+		{"and so it does at a reused id", TerminationCancelsEvents(stored(record.MarkReusable)), true},
+		{"but not at another", TerminationCancelsEvents(stored()), false},
 	})
 }
 

@@ -53,7 +53,7 @@ func foreign(x *store.Execution) { x.DefinitionID = "other" }
 func cancelledUpTo(seq int64) func(*store.Execution) {
 	return func(x *store.Execution) {
 		record.End(x, store.StatusCancelled, record.Cancelled, "")
-		record.Withdraw(x, seq)
+		record.CancelEventsUpTo(x, seq)
 	}
 }
 
@@ -74,8 +74,8 @@ func runWith(h runlog.Header) func(*store.Execution) {
 // The first parent has not chosen the id of its child. The other two have chosen the same.
 var (
 	spawner = record.Parent{Definition: "p", ID: "spawner"}
-	mother  = record.Parent{Definition: "p", ID: "mother", Mark: "m"}
-	father  = record.Parent{Definition: "p", ID: "father", Mark: "f"}
+	mother  = record.Parent{Definition: "p", ID: "mother", Token: "m"}
+	father  = record.Parent{Definition: "p", ID: "father", Token: "f"}
 )
 
 func event(kind string, seq int64, changes ...func(*store.InboxEntry)) *store.InboxEntry {

@@ -44,15 +44,16 @@ func cancelChildJob(c *Cancellation) (CancelDecision, MissingFact) {
 	return CancelChildJob, Decided
 }
 
-// Overtakes reports whether an event starts another job than the child for which x was stored. That job has no parent.
-func (r *Rules) Overtakes(x *store.Execution, e *store.InboxEntry) bool {
-	return r.Job && r.Owns(x) && record.Overtakes(x, e)
+// StartsOtherJob reports whether an event starts another job than the child for which x was stored. That job has no
+// parent.
+func (r *Rules) StartsOtherJob(x *store.Execution, e *store.InboxEntry) bool {
+	return r.Job && r.Owns(x) && record.StartsOtherJob(x, e)
 }
 
 // DeclinedAs returns the outcome that a parent receives after the verdict [Decline]: the id is taken, or the child was
 // cancelled with all jobs of that id. x may hold steps that are not stored yet.
 func (r *Rules) DeclinedAs(stored, x *store.Execution, start *store.InboxEntry) string {
-	if r.Job && r.Owns(stored) && record.IsWithdrawn(x, start) {
+	if r.Job && r.Owns(stored) && record.IsCancelledEvent(x, start) {
 		return record.Cancelled
 	}
 	return record.Taken
@@ -61,7 +62,7 @@ func (r *Rules) DeclinedAs(stored, x *store.Execution, start *store.InboxEntry) 
 // IsCancelledParkedChild reports whether an event is the parked start of a child that was cancelled with all jobs of
 // its id. Nothing would handle that start, so its parent has to be notified.
 func IsCancelledParkedChild(x *store.Execution, e *store.InboxEntry) bool {
-	return e.Parked && record.ClaimsID(x, e) && record.IsWithdrawn(x, e)
+	return e.Parked && record.ClaimsID(x, e) && record.IsCancelledEvent(x, e)
 }
 
 // DiscardDecision is how a parent is notified when an operator discards the start of its child.
@@ -76,7 +77,7 @@ const (
 )
 
 // DecideDiscardedStart returns how a parent is notified that the start of its child is discarded. The caller has
-// already called [record.Adopt] for x and start. hadParent is true if x had a parent before that.
+// already called [record.SetParentFromStart] for x and start. hadParent is true if x had a parent before that.
 func DecideDiscardedStart(x *store.Execution, hadParent bool, start *store.InboxEntry) DiscardDecision {
 	switch {
 	case record.ClaimsID(x, start):
@@ -106,7 +107,7 @@ func EndOfChild(row *store.ChildRow, stored *store.Execution) (end record.Child,
 		return deleted, true
 	case !stored.Status.Finished():
 		return record.Child{}, false
-	case isChosen && !record.HasMark(stored, row.Child.Key):
+	case isChosen && !record.HasChildToken(stored, row.Child.Key):
 		return deleted, true
 	}
 	return record.EndOf(stored), true

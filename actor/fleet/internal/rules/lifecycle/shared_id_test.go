@@ -17,10 +17,10 @@ func TestWhoseEventItIsAtASharedID(t *testing.T) {
 		{"a start with another mark", IsStartFor(request(9, from(mother)), start(1, from(father))), false},
 		{"a start without a parent", IsStartFor(request(9, from(mother)), start(1)), false},
 
-		{"another job overtakes the child", job.Overtakes(child, start(2)), true},
-		{"its own start does not", job.Overtakes(child, start(2, from(mother))), false},
-		{"only jobs overtake", reused.Overtakes(child, start(2)), false},
-		{"not another definition's child", job.Overtakes(stored(childOf(mother), foreign), start(2)), false},
+		{"another job overtakes the child", job.StartsOtherJob(child, start(2)), true},
+		{"its own start does not", job.StartsOtherJob(child, start(2, from(mother))), false},
+		{"only jobs overtake", reused.StartsOtherJob(child, start(2)), false},
+		{"not another definition's child", job.StartsOtherJob(stored(childOf(mother), foreign), start(2)), false},
 
 		{"a parked child that was cancelled", IsCancelledParkedChild(cancelled, start(4, from(mother), parked)), true},
 		{"one that was sent later", IsCancelledParkedChild(cancelled, start(6, from(mother), parked)), false},
@@ -60,9 +60,9 @@ func TestEndOfChild(t *testing.T) {
 		{"nothing is stored", "", nil, true, record.Deleted},
 		{"it runs", "", stored(), false, runs},
 		{"it has ended", "", stored(done), false, record.Done},
-		{"it has ended at a chosen id", mother.Mark, stored(childOf(mother), done), true, record.Done},
-		{"another has ended at its id", mother.Mark, stored(childOf(father), done), true, record.Deleted},
-		{"another runs at its id", mother.Mark, stored(childOf(father)), false, runs},
+		{"it has ended at a chosen id", mother.Token, stored(childOf(mother), done), true, record.Done},
+		{"another has ended at its id", mother.Token, stored(childOf(father), done), true, record.Deleted},
+		{"another runs at its id", mother.Token, stored(childOf(father)), false, runs},
 	} {
 		child := &store.ChildRow{ID: "x", Child: store.Child{RootPath: "d", Key: c.mark}}
 		if got := MayBeUnstarted(&child.Child, c.stored); got != c.mayBeUnstarted {

@@ -45,7 +45,7 @@ func (r *Rules) DecideStray(s *StrayEvent) (StrayDecision, MissingFact) {
 // HoldsUpBeginning reports whether an event would create x, and is parked or has just been replayed.
 func (r *Rules) HoldsUpBeginning(x *store.Execution, e *store.InboxEntry) bool {
 	wasParked := e.Parked || IsUrgent(e)
-	return wasParked && r.MayCreate(e) && !record.IsWithdrawn(x, e)
+	return wasParked && r.MayCreate(e) && !record.IsCancelledEvent(x, e)
 }
 
 // ParkingDecision is what has to be stored before an event is parked.

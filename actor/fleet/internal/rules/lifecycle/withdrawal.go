@@ -84,7 +84,7 @@ func awaitsEnd(run *store.Execution, callID string) bool {
 // the rest of that turn.
 func isCallInProgress(run *store.Execution, callID string) bool {
 	h, _, _ := runlog.HeaderOf(run)
-	return h.Holding == callID
+	return h.EventInProgress == callID
 }
 
 // IsCallWithID reports whether an event is the call that a withdrawal names.

@@ -46,7 +46,7 @@ func TestDecideWithdrawal(t *testing.T) {
 		{"a run that has not begun", workflow, Withdrawal{Execution: unstored(), Call: waits}, WithdrawalDecision{DropCall: true}, Decided},
 		{"a run that has ended", workflow, Withdrawal{Execution: stored(run, done), Call: waits}, WithdrawalDecision{DropCall: true}, Decided},
 		{"a run that has not taken the call", workflow, Withdrawal{Execution: stored(run), Call: waits}, WithdrawalDecision{DropCall: true, ResumeRun: true}, Decided},
-		{"a run that holds the call", workflow, Withdrawal{Execution: stored(runWith(runlog.Header{Holding: e.Event.ID}))}, WithdrawalDecision{}, Decided},
+		{"a run that holds the call", workflow, Withdrawal{Execution: stored(runWith(runlog.Header{EventInProgress: e.Event.ID}))}, WithdrawalDecision{}, Decided},
 
 		{"a run that the call has started", workflow, Withdrawal{Execution: onlyForIt}, WithdrawalDecision{}, LacksOtherStart},
 		{"and nobody else wants", workflow, Withdrawal{Execution: onlyForIt, OtherStart: none}, WithdrawalDecision{CancelRun: true}, Decided},
@@ -81,7 +81,7 @@ func TestMayHaveBegun(t *testing.T) {
 		{"one that has finished", Unserved{Event: e, Callee: stored(startedBy(e), done)}, false},
 		{"one that has not taken the call", Unserved{Event: e, Callee: stored()}, false},
 		{"one that the call has started", Unserved{Event: e, Callee: stored(startedBy(e))}, true},
-		{"one that holds the call", Unserved{Event: e, Callee: stored(runWith(runlog.Header{Holding: e.Event.ID}))}, true},
+		{"one that holds the call", Unserved{Event: e, Callee: stored(runWith(runlog.Header{EventInProgress: e.Event.ID}))}, true},
 		{"one that the call has halted", Unserved{Event: e, Callee: stored(haltedBy(e))}, true},
 		{"a child that has started", Unserved{Event: child, Callee: stored(childOf(mother))}, true},
 		{"a child whose id is another's", Unserved{Event: child, Callee: stored(childOf(father))}, false},

@@ -4,8 +4,8 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
-	"github.com/quorate/quorate/actor/fleet/internal/rules/asked"
 	"github.com/quorate/quorate/actor/fleet/internal/rules/fault"
+	"github.com/quorate/quorate/actor/fleet/internal/rules/requestlog"
 	"github.com/quorate/quorate/store"
 )
 
@@ -38,7 +38,7 @@ func (s *Step) startChild(definition, id string, p record.Parent, e store.Event)
 	record.SetPrefix(&e, record.PrefixOf(s.Commit.Execution))
 	start := store.Send{DefinitionID: definition, ExecutionID: id, Event: e}
 	s.addChild(start, p)
-	s.logRequest(asked.Request{Kind: asked.Child, Event: asked.EventOf(start), Chosen: p.Token != ""})
+	s.logRequest(requestlog.Request{Kind: requestlog.Child, Event: requestlog.EventOf(start), Chosen: p.Token != ""})
 }
 
 // addChild sends a start that names its parent.

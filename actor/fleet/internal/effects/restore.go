@@ -6,15 +6,15 @@ import (
 	"slices"
 
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
-	"github.com/quorate/quorate/actor/fleet/internal/rules/asked"
 	"github.com/quorate/quorate/actor/fleet/internal/rules/fault"
+	"github.com/quorate/quorate/actor/fleet/internal/rules/requestlog"
 	"github.com/quorate/quorate/store"
 )
 
-// This file connects a step with the log of its code's requests: see package asked.
+// This file connects a step with the log of its code's requests: see package requestlog.
 
 // logRequest adds a request to the log, if the step has one.
-func (s *Step) logRequest(r asked.Request) {
+func (s *Step) logRequest(r requestlog.Request) {
 	if s.RequestLog != nil {
 		s.RequestLog.Add(r, s.Within)
 	}
@@ -33,40 +33,40 @@ func (s *Step) ApplyRestored() {
 }
 
 // redo applies a request that is already in the log. Statements are added later, by [Step.CompleteCommit].
-func (s *Step) redo(r *asked.Request) {
+func (s *Step) redo(r *requestlog.Request) {
 	switch r.Kind {
-	case asked.Send, asked.Timer, asked.Child:
+	case requestlog.Send, requestlog.Timer, requestlog.Child:
 		s.resend(r)
-	case asked.Stop:
+	case requestlog.Stop:
 		s.stop(r.Name)
-	case asked.Cron:
+	case requestlog.Cron:
 		s.cron(r.Name, r.Value, r.Zone)
-	case asked.Label:
+	case requestlog.Label:
 		s.Commit.Labels = append(s.Commit.Labels, store.Label{Name: r.Name, Value: r.Value})
-	case asked.Result:
+	case requestlog.Result:
 		result, err := store.ParseObject(r.Value)
 		if err == nil {
 			err = record.SetResult(s.Commit.Execution, result)
 		}
 		s.Check(fault.Permanent(err))
-	case asked.End:
+	case requestlog.End:
 		record.End(s.Commit.Execution, r.Status, r.Value, r.Reason)
-	case asked.Exec:
+	case requestlog.Exec:
 		s.HasSQL = true
 	}
 }
 
-func (s *Step) resend(r *asked.Request) {
+func (s *Step) resend(r *requestlog.Request) {
 	send, err := r.Send()
 	if err != nil {
 		s.Check(fault.Permanent(fmt.Errorf("an event that a checkpoint keeps: %w", err)))
 		return
 	}
 	switch r.Kind {
-	case asked.Child:
+	case requestlog.Child:
 		parent, _ := record.ParentIn(&send.Event)
 		s.addChild(send, parent)
-	case asked.Timer:
+	case requestlog.Timer:
 		s.stop(r.Name)
 		s.Commit.Sends = append(s.Commit.Sends, send)
 	default:
@@ -75,16 +75,16 @@ func (s *Step) resend(r *asked.Request) {
 }
 
 // CompleteCommit completes the commit after the code has succeeded, and detaches the step from its log.
-func (s *Step) CompleteCommit() asked.Summary {
+func (s *Step) CompleteCommit() requestlog.Summary {
 	s.ApplyRestored()
 	summary := s.RequestLog.Close()
 	s.removeRepeated(summary)
-	started := make(map[string]*asked.Request)
+	started := make(map[string]*requestlog.Request)
 	for _, r := range summary.Requests {
 		switch r.Kind {
-		case asked.Exec:
+		case requestlog.Exec:
 			s.Commit.Exec(r.SQL, r.Args...)
-		case asked.Child:
+		case requestlog.Child:
 			if first := started[r.Event.Execution]; first != nil {
 				s.startAnother(first, r)
 			}
@@ -96,11 +96,11 @@ func (s *Step) CompleteCommit() asked.Summary {
 }
 
 // removeRepeated removes the repeated requests from the commit. A repeated child was never added.
-func (s *Step) removeRepeated(summary asked.Summary) {
+func (s *Step) removeRepeated(summary requestlog.Summary) {
 	events := make(map[string]bool)
 	hasReplaced := false
 	for _, r := range summary.Repeated {
-		if r.Kind == asked.Send {
+		if r.Kind == requestlog.Send {
 			events[r.Event.ID] = true
 		}
 		hasReplaced = hasReplaced || !r.Kind.Adds()
@@ -123,7 +123,7 @@ func (s *Step) removeRepeated(summary asked.Summary) {
 var errTwoChildren = errors.New("it is started twice, once by work that a checkpoint has skipped")
 
 // startAnother starts a child that was treated as a duplicate of first, and has turned out to be a separate child.
-func (s *Step) startAnother(first, second *asked.Request) {
+func (s *Step) startAnother(first, second *requestlog.Request) {
 	send, err := second.Send()
 	isAlike := first.Event.Definition == second.Event.Definition && first.Event.Data == second.Event.Data
 	if err == nil && (second.Chosen || !isAlike) {
@@ -149,6 +149,6 @@ func (s *Step) duplicateChild(definition, id string, data any) (childID string, 
 	if err != nil {
 		return "", false
 	}
-	event := asked.Event{Definition: definition, Execution: id, Kind: record.StartKind, Data: payload.Data.Raw()}
-	return s.RequestLog.MatchDuplicate(asked.Request{Kind: asked.Child, Event: event, Chosen: id != ""}, s.Within)
+	event := requestlog.Event{Definition: definition, Execution: id, Kind: record.StartKind, Data: payload.Data.Raw()}
+	return s.RequestLog.MatchDuplicate(requestlog.Request{Kind: requestlog.Child, Event: event, Chosen: id != ""}, s.Within)
 }

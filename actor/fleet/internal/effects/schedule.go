@@ -7,8 +7,8 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet/internal/data/lookup"
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
-	"github.com/quorate/quorate/actor/fleet/internal/rules/asked"
 	"github.com/quorate/quorate/actor/fleet/internal/rules/fault"
+	"github.com/quorate/quorate/actor/fleet/internal/rules/requestlog"
 	"github.com/quorate/quorate/internal/base/cron"
 	"github.com/quorate/quorate/store"
 )
@@ -51,7 +51,7 @@ func NextTick(expr, zone string, t time.Time) (time.Time, error) {
 func (s *Step) Cron(name, expr, zone string) {
 	s.ApplyRestored()
 	s.cron(name, expr, zone)
-	s.logRequest(asked.Request{Kind: asked.Cron, Name: name, Value: expr, Zone: zone})
+	s.logRequest(requestlog.Request{Kind: requestlog.Cron, Name: name, Value: expr, Zone: zone})
 }
 
 func (s *Step) cron(name, expr, zone string) {

@@ -14,9 +14,9 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/actor/fleet/internal/process"
-	"github.com/quorate/quorate/actor/fleet/internal/rules/asked"
 	"github.com/quorate/quorate/actor/fleet/internal/rules/fault"
 	"github.com/quorate/quorate/actor/fleet/internal/rules/lifecycle"
+	"github.com/quorate/quorate/actor/fleet/internal/rules/requestlog"
 	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/internal/sql/appsql"
 	"github.com/quorate/quorate/internal/sql/inboxrow"
@@ -38,8 +38,8 @@ type Step struct {
 	Priority record.Priority
 
 	// RequestLog records the requests of the application's code while that code runs, and is otherwise nil.
-	RequestLog *asked.Log
-	Within     *asked.Memo // the Memo of the context through which the code makes its request, or nil
+	RequestLog *requestlog.Log
+	Within     *requestlog.Memo // the Memo of the context through which the code makes its request, or nil
 
 	Family  *Family          // the children before this step
 	Changed []store.ChildRow // the children that this step has changed
@@ -59,7 +59,7 @@ func New(ctx context.Context, s *store.Store, x *store.Execution) *Step {
 // Check records an error of a method that cannot return it. The first such error fails the step.
 func (s *Step) Check(err error) {
 	if err != nil {
-		s.logRequest(asked.Request{Kind: asked.Failed, Err: err})
+		s.logRequest(requestlog.Request{Kind: requestlog.Failed, Err: err})
 	}
 	if s.Err == nil {
 		s.Err = err
@@ -99,13 +99,13 @@ func (s *Step) send(at time.Time, name, definition, id, kind string, data any) {
 
 // addSend adds a send to the commit. A send with a name is a timer, and replaces the previous timer of that name.
 func (s *Step) addSend(send store.Send) {
-	kind := asked.Send
+	kind := requestlog.Send
 	if send.Name != "" {
-		kind = asked.Timer
+		kind = requestlog.Timer
 		s.stop(send.Name)
 	}
 	s.Commit.Sends = append(s.Commit.Sends, send)
-	s.logRequest(asked.Request{Kind: kind, Name: send.Name, Event: asked.EventOf(send)})
+	s.logRequest(requestlog.Request{Kind: kind, Name: send.Name, Event: requestlog.EventOf(send)})
 }
 
 // chosenBy returns the parent that has chosen the execution's id, or "".
@@ -174,7 +174,7 @@ func (s *Step) Postpone(name string, d time.Duration) {
 func (s *Step) Stop(name string) {
 	s.ApplyRestored()
 	s.stop(name)
-	s.logRequest(asked.Request{Kind: asked.Stop, Name: name})
+	s.logRequest(requestlog.Request{Kind: requestlog.Stop, Name: name})
 }
 
 func (s *Step) stop(name string) {
@@ -201,7 +201,7 @@ func (s *Step) Exec(sql string, args ...any) {
 		return
 	}
 	s.ApplyRestored()
-	s.logRequest(asked.Request{Kind: asked.Exec, SQL: sql, Args: st.Args}) // CompleteCommit adds it to the commit
+	s.logRequest(requestlog.Request{Kind: requestlog.Exec, SQL: sql, Args: st.Args}) // CompleteCommit adds it to the commit
 }
 
 // Result sets the result that the parent receives.
@@ -215,14 +215,14 @@ func (s *Step) Result(v any) {
 		s.Check(fault.Permanent(fmt.Errorf("the result: %w", err)))
 		return
 	}
-	s.logRequest(asked.Request{Kind: asked.Result, Value: result.Data.Raw()})
+	s.logRequest(requestlog.Request{Kind: requestlog.Result, Value: result.Data.Raw()})
 }
 
 // End finishes the execution. [Step.Ended] has to follow.
 func (s *Step) End(status store.Status, outcome, reason string) {
 	s.ApplyRestored()
 	record.End(s.Commit.Execution, status, outcome, reason)
-	s.logRequest(asked.Request{Kind: asked.End, Status: status, Value: outcome, Reason: reason})
+	s.logRequest(requestlog.Request{Kind: requestlog.End, Status: status, Value: outcome, Reason: reason})
 }
 
 // EndJob is End for a job whose function has succeeded. No checkpoint lets an attempt skip that, so it is not added to
@@ -280,7 +280,7 @@ func (s *Step) Checked(add func(*Step)) error {
 func (s *Step) Label(name, value string) {
 	s.ApplyRestored()
 	s.Commit.Labels = append(s.Commit.Labels, store.Label{Name: name, Value: value})
-	s.logRequest(asked.Request{Kind: asked.Label, Name: name, Value: value})
+	s.logRequest(requestlog.Request{Kind: requestlog.Label, Name: name, Value: value})
 }
 
 // Adopt adds to the commit a send that was prepared for sending outside of a commit, and gives its event an id from the

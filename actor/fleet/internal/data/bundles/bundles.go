@@ -12,7 +12,7 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet/internal/data/stream"
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
-	"github.com/quorate/quorate/actor/fleet/internal/rules/asked"
+	"github.com/quorate/quorate/actor/fleet/internal/rules/requestlog"
 	"github.com/quorate/quorate/store"
 )
 
@@ -24,7 +24,7 @@ import (
 
 // Bundle is a stored format.
 type Bundle struct {
-	// Name is the checkpoint's, and Attempt is [asked.Item.Attempt] of the writer.
+	// Name is the checkpoint's, and Attempt is [requestlog.Item.Attempt] of the writer.
 	Name    string `json:"name"`
 	Attempt int64  `json:"attempt"`
 	// Fallback tells that OnFailure has written it.
@@ -35,8 +35,8 @@ type Bundle struct {
 	Link   int64 `json:"link,omitzero"`
 	Before int64 `json:"before,omitzero"`
 
-	Encoded json.RawMessage `json:"items"`
-	Items   []asked.Item    `json:"-"`
+	Encoded json.RawMessage   `json:"items"`
+	Items   []requestlog.Item `json:"-"`
 }
 
 // The revision of a cursor is a link above a count. The link is 0 if the cursor keeps nothing. The count grows with each
@@ -120,7 +120,7 @@ func decodeBundle(text []byte) (*Bundle, error) {
 	if err := json.Unmarshal(text, b); err != nil {
 		return nil, err
 	}
-	items, err := asked.Decode(b.Encoded)
+	items, err := requestlog.Decode(b.Encoded)
 	b.Items, b.Encoded = items, nil
 	return b, err
 }
@@ -130,7 +130,7 @@ func (s *Shelf) add(b *Bundle) {
 	s.LastLink = max(s.LastLink, b.Link)
 }
 
-func (s *Shelf) AllItems() (items []asked.Item) {
+func (s *Shelf) AllItems() (items []requestlog.Item) {
 	for _, bundles := range s.ByName {
 		for _, b := range bundles {
 			items = append(items, b.Items...)

@@ -4,14 +4,14 @@ import (
 	"testing"
 
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
-	"github.com/quorate/quorate/actor/fleet/internal/rules/asked"
+	"github.com/quorate/quorate/actor/fleet/internal/rules/requestlog"
 	"github.com/quorate/quorate/store"
 )
 
 func TestOnlyItsCheckpointGivesABundleMeaning(t *testing.T) {
 	var rows []store.Checkpoint
 	add := func(b Bundle, label string, parts func([]store.Checkpoint) []store.Checkpoint) {
-		b.Items = []asked.Item{{Request: asked.Request{Kind: asked.Label, Name: label}}}
+		b.Items = []requestlog.Item{{Request: requestlog.Request{Kind: requestlog.Label, Name: label}}}
 		all, err := b.Rows(40)
 		if err != nil {
 			t.Fatal(err)

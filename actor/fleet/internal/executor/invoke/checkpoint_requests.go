@@ -6,17 +6,17 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet/internal/data/bundles"
 	"github.com/quorate/quorate/actor/fleet/internal/data/stream"
-	"github.com/quorate/quorate/actor/fleet/internal/rules/asked"
 	"github.com/quorate/quorate/actor/fleet/internal/rules/fault"
 	"github.com/quorate/quorate/actor/fleet/internal/rules/lifecycle"
+	"github.com/quorate/quorate/actor/fleet/internal/rules/requestlog"
 	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/store"
 )
 
 // A request is an effect that a handler adds to its commit, such as a send, a timer or a label. A retry skips the work
 // that a checkpoint covers, and would lose the requests of that work. This file therefore stores the requests with the
-// checkpoint, and restores them in the attempt that reads the checkpoint. Package asked decides which requests belong
-// to which checkpoint.
+// checkpoint, and restores them in the attempt that reads the checkpoint. Package requestlog decides which requests
+// belong to which checkpoint.
 //
 // Package bundles has the stored format. A bundle holds the requests of one result, or one page of a cursor: the
 // requests made between two saves. A cursor's revision contains a link, which identifies its latest bundle, and each
@@ -35,14 +35,14 @@ const (
 // memoScope is the context value that identifies the Memo whose function is running, and the attempt that called it.
 type memoScope struct {
 	code *Code
-	memo *asked.Memo
+	memo *requestlog.Memo
 }
 
 type memoKey struct{}
 
 // memoOf returns the Memo whose function was given ctx or a parent of ctx, or nil if there is none. It also returns nil
 // if that Memo was called by an attempt other than c, because a Memo exists only in the request log of its own attempt.
-func (c *Code) memoOf(ctx context.Context) *asked.Memo {
+func (c *Code) memoOf(ctx context.Context) *requestlog.Memo {
 	if scope, _ := ctx.Value(memoKey{}).(memoScope); scope.code == c {
 		return scope.memo
 	}
@@ -70,7 +70,7 @@ func (cp *Checkpoints) restoreResultRequests(ctx context.Context, result store.C
 	cp.mu.Lock()
 	stored := cp.shelf.OfResult(result)
 	cp.mu.Unlock()
-	var items []asked.Item
+	var items []requestlog.Item
 	for _, b := range stored {
 		items = append(items, b.Items...)
 	}
@@ -85,7 +85,7 @@ func (cp *Checkpoints) Recall(ctx context.Context, name string) (text string, fo
 	cp.semaphore <- struct{}{}
 	defer func() { <-cp.semaphore }()
 	stored, found := cp.LookUp(name)
-	var items []asked.Item
+	var items []requestlog.Item
 	_, wasUsedBefore := cp.cursorLinks[name]
 	if found && !wasUsedBefore {
 		items, err = cp.requestsOf(stored)
@@ -113,7 +113,7 @@ func (cp *Checkpoints) Recall(ctx context.Context, name string) (text string, fo
 }
 
 // requestsOf returns the requests that are stored with c. OnFailure and the ordinary handler each get only their own.
-func (cp *Checkpoints) requestsOf(c store.Checkpoint) (items []asked.Item, _ error) {
+func (cp *Checkpoints) requestsOf(c store.Checkpoint) (items []requestlog.Item, _ error) {
 	cp.mu.Lock()
 	defer cp.mu.Unlock()
 	stored, err := cp.shelf.Of(c)
@@ -128,7 +128,7 @@ func (cp *Checkpoints) requestsOf(c store.Checkpoint) (items []asked.Item, _ err
 
 // saveResultRequests stores the requests that the function of the Memo m has made, and reports whether there were any.
 // name and text are the Memo's name and result. The bundle contains a digest of text, by which the result finds it.
-func (cp *Checkpoints) saveResultRequests(m *asked.Memo, name, text string) (hasRequests bool, err error) {
+func (cp *Checkpoints) saveResultRequests(m *requestlog.Memo, name, text string) (hasRequests bool, err error) {
 	items, err := cp.call.code.requestLog.Keep(m)
 	if err != nil {
 		return false, err
@@ -148,7 +148,7 @@ func (cp *Checkpoints) saveResultRequests(m *asked.Memo, name, text string) (has
 // saveCursorRequests stores page, the requests made since the previous save of the cursor name, as a bundle. It returns
 // the link that the new cursor must contain. oldCursor is the stored cursor that the new one will replace, or the zero
 // value. The caller holds cp.semaphore.
-func (cp *Checkpoints) saveCursorRequests(oldCursor store.Checkpoint, name string, page []asked.Item) (link int64, err error) {
+func (cp *Checkpoints) saveCursorRequests(oldCursor store.Checkpoint, name string, page []requestlog.Item) (link int64, err error) {
 	previousLink := cp.cursorLinks[name]
 	// Make sure that the name has an entry. That marks it as used, so a later Recall restores nothing.
 	cp.cursorLinks[name] = previousLink
@@ -214,14 +214,14 @@ func (cp *Checkpoints) saveBundle(b *bundles.Bundle) error {
 
 // checkRequests returns an error if the store would refuse one of the labels or events in items. Such a request must
 // not be stored with a checkpoint: every later attempt would restore it, so not even corrected code could commit.
-func checkRequests(s *store.Store, items []asked.Item) error {
+func checkRequests(s *store.Store, items []requestlog.Item) error {
 	var labels []store.Label
 	var sends []store.Send
 	for i := range items {
 		switch r := &items[i].Request; r.Kind {
-		case asked.Label:
+		case requestlog.Label:
 			labels = append(labels, store.Label{Name: r.Name, Value: r.Value})
-		case asked.Send, asked.Timer, asked.Child:
+		case requestlog.Send, requestlog.Timer, requestlog.Child:
 			send, err := r.Send()
 			if err != nil {
 				return err
@@ -235,9 +235,9 @@ func checkRequests(s *store.Store, items []asked.Item) error {
 // warnOfAmbiguousRepeats warns of requests that this attempt has made although a checkpoint has restored a match from an
 // earlier attempt. The request log has to guess whether the code meant one effect or two. It applies those in
 // summary.Repeated once, and summary.PossibleRepetition as a separate effect.
-func (c *Code) warnOfAmbiguousRepeats(summary asked.Summary) {
+func (c *Code) warnOfAmbiguousRepeats(summary requestlog.Summary) {
 	t := c.Call.task
-	warn := func(text string, r *asked.Request) {
+	warn := func(text string, r *requestlog.Request) {
 		t.Process.Log.Warn(text, "definition", t.Scheduled.Definition, "execution", t.ID, "request", r.Describe())
 	}
 	for _, r := range summary.Repeated {

@@ -9,8 +9,8 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/effects"
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/actor/fleet/internal/process"
-	"github.com/quorate/quorate/actor/fleet/internal/rules/asked"
 	"github.com/quorate/quorate/actor/fleet/internal/rules/fault"
+	"github.com/quorate/quorate/actor/fleet/internal/rules/requestlog"
 	"github.com/quorate/quorate/store"
 )
 
@@ -30,7 +30,7 @@ type Code struct {
 	stepName, key string // the name of a workflow's step, if it is one, and the idempotency key
 	attempt       int
 	streamToken   attemptToken             // identifies this attempt in the entries that it emits
-	requestLog    asked.Log                // the effects that the attempt has requested, for its checkpoints
+	requestLog    requestlog.Log           // the effects that the attempt has requested, for its checkpoints
 	sendKeys      atomic.Pointer[sendKeys] // nil until the code sends outside its commit
 	isInside      atomic.Bool              // the code itself is running, and not only its middleware
 

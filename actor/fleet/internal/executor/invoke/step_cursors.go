@@ -6,8 +6,8 @@ import (
 	"fmt"
 	"maps"
 
-	"github.com/quorate/quorate/actor/fleet/internal/rules/asked"
 	"github.com/quorate/quorate/actor/fleet/internal/rules/fault"
+	"github.com/quorate/quorate/actor/fleet/internal/rules/requestlog"
 	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/store"
 )
@@ -50,12 +50,12 @@ type stepCursors struct {
 	// semaphore guards the fields below. It is a channel because waiting for a mutex would stop fake time in tests. All
 	// maps are keyed by the cursor's name.
 	semaphore       chan struct{}
-	stored          map[string]cursorRequests // the requests that the step's entry has now
-	earlierRequests map[string][]asked.Item   // the requests that earlier attempts have stored
-	requests        map[string][]asked.Item   // the requests that this attempt has restored or covered
-	recalled        map[string]bool           // the names that the code has read with Recall
-	oversized       map[string]string         // the values of cursors that stay in memory, because their requests are too large
-	cursorCount     int64                     // the highest cursorRequests.Count so far, and at least firstPage
+	stored          map[string]cursorRequests    // the requests that the step's entry has now
+	earlierRequests map[string][]requestlog.Item // the requests that earlier attempts have stored
+	requests        map[string][]requestlog.Item // the requests that this attempt has restored or covered
+	recalled        map[string]bool              // the names that the code has read with Recall
+	oversized       map[string]string            // the values of cursors that stay in memory, because their requests are too large
+	cursorCount     int64                        // the highest cursorRequests.Count so far, and at least firstPage
 }
 
 // newStepCursors decodes the requests that earlier attempts have stored in entry, and tells the attempt's request log
@@ -65,8 +65,8 @@ func newStepCursors(code *Code, entry StepEntry) (*stepCursors, error) {
 		code:            code,
 		entry:           entry,
 		semaphore:       make(chan struct{}, 1),
-		earlierRequests: map[string][]asked.Item{},
-		requests:        map[string][]asked.Item{},
+		earlierRequests: map[string][]requestlog.Item{},
+		requests:        map[string][]requestlog.Item{},
 		recalled:        map[string]bool{},
 		oversized:       map[string]string{},
 		cursorCount:     firstPage,
@@ -76,13 +76,13 @@ func newStepCursors(code *Code, entry StepEntry) (*stepCursors, error) {
 			return nil, unreadableRequests(err)
 		}
 	}
-	var all []asked.Item
+	var all []requestlog.Item
 	for name, kept := range c.stored {
 		c.cursorCount = max(c.cursorCount, kept.Count)
 		if len(kept.Items) == 0 {
 			continue
 		}
-		items, err := asked.Decode(kept.Items)
+		items, err := requestlog.Decode(kept.Items)
 		if err != nil {
 			return nil, unreadableRequests(err)
 		}
@@ -182,7 +182,7 @@ func (c *stepCursors) saveUnmoved(name, text string) error {
 
 // storeUnlessOversized stores text as the cursor name in the step's entry, together with c.requests[name]. If the
 // requests are too large, it warns and keeps the cursor in c.oversized instead. The caller holds c.semaphore.
-func (c *stepCursors) storeUnlessOversized(name, text string, memo *asked.Memo) error {
+func (c *stepCursors) storeUnlessOversized(name, text string, memo *requestlog.Memo) error {
 	t := c.code.Call.task
 	c.cursorCount++
 	next, encoded, err := c.storedWith(name)

@@ -9,7 +9,7 @@
 //   - shared_id.go: children at ids that others use too
 //   - unique.go: which sends a unique job merges
 //   - withdrawal.go: what becomes of a call that a run takes back
-//   - unbegun.go: strays, parked events, and executions that have not begun
+//   - parking.go: strays, parked events, and executions that have not begun
 //   - missed.go: which strays a failed run receives when it is retried or restarted
 //
 // A rule may depend on what else waits in the inbox, which takes a search. Most events need none, so the caller does

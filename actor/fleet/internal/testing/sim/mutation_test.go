@@ -81,10 +81,10 @@ var lifecycleFaults = []fault{
 	{"a child whose start is parked has no parent", "executor/handlers/parking.go", "return ex.storeChildWithParent(e)", "return nil"},
 	{"Terminate ends a periodic job for good", "executor/handlers/verdicts.go", "if ex.def.Periodic &&", "if false &&"},
 	{"ticks behind a parked one are lost", "effects/schedule.go", "NextTick(c.Expr, c.Zone, until)", "NextTick(c.Expr, c.Zone, notBeforeNow(until))"},
-	{"a stray is dropped", "rules/lifecycle/unbegun.go", "case r.DropStrays || needsNoOperator:", "case true || needsNoOperator:"},
-	{"a repeated start is parked", "rules/lifecycle/unbegun.go", " || s.Event.Kind == record.StartKind", ""},
-	{"an event that is out of attempts is overtaken", "rules/lifecycle/unbegun.go", "cause == OutOfAttempts && !standsAlone", "false && !standsAlone"},
-	{"a permanent error halts", "rules/lifecycle/unbegun.go", "cause == OutOfAttempts && !standsAlone", "!standsAlone"},
+	{"a stray is dropped", "rules/lifecycle/parking.go", "case r.DropStrays || needsNoOperator:", "case true || needsNoOperator:"},
+	{"a repeated start is parked", "rules/lifecycle/parking.go", " || s.Event.Kind == record.StartKind", ""},
+	{"an event that is out of attempts is overtaken", "rules/lifecycle/parking.go", "cause == OutOfAttempts && !standsAlone", "false && !standsAlone"},
+	{"a permanent error halts", "rules/lifecycle/parking.go", "cause == OutOfAttempts && !standsAlone", "!standsAlone"},
 	{"a debounced payload waits for a failing one", "../debounce.go", "s.to.Postpone(", "s.After("},
 }
 
@@ -115,12 +115,12 @@ var crowdFaults = []fault{
 
 // metamorphicFaults change a result only under a disturbance. The fleet has had them, and its manual described most.
 var metamorphicFaults = []fault{
-	{"metamorphic: a checkpoint skips work whose writes are gone", "rules/asked/ledger.go", "requests = append(requests, e.Request)", "l.pending = nil\n\t\t\treturn nil"},
+	{"metamorphic: a checkpoint skips work whose writes are gone", "rules/requestlog/log.go", "requests = append(requests, e.Request)", "l.pending = nil\n\t\t\treturn nil"},
 	{"metamorphic: the reply to a call that has waited is stored alone", "../flow/answer.go",
 		"m.answering = true", "if e.Event.ID != m.eventID {\n\t\treturn m.save()\n\t}\n\tm.answering = true"},
 	{"metamorphic: old code misses a marker behind an added step", "../flow/guess_marker.go", "return !r.mayReach(marker)",
 		"before := r.m.log.neighbour(marker, -1)\n\treturn (before == nil || r.declared[before.Name] != nil) && !r.mayReach(marker)"},
-	{"metamorphic: a mended event comes after later ones", "rules/lifecycle/unbegun.go", "cause == OutOfAttempts && !standsAlone", "false && !standsAlone"},
+	{"metamorphic: a mended event comes after later ones", "rules/lifecycle/parking.go", "cause == OutOfAttempts && !standsAlone", "false && !standsAlone"},
 	{"metamorphic: a busy run refuses a call", "../flow/waiting.go", "case m.isClosing():", "case true:"},
 	{"metamorphic: a read takes every execution for new", "sched/feed/feed.go", "f.deliverRow(e, wasUnstored)", "f.deliverRow(e, wasUnstored || true)"},
 	{"metamorphic: a step that has got no worker is done", "../flow/execute.go", "m.log.set(o.Entry, runlog.Waiting)\n\t\t}\n\t\treturn nil", "m.log.succeed(o.Entry, nil)\n\t\t}\n\t\treturn nil"},

@@ -1,11 +1,11 @@
-// Package asked records the requests of one attempt of a handler, job or step. A checkpoint lets a later attempt skip
-// work, so it has to save the requests of that work.
+// Package requestlog records the requests of one attempt of a handler, job or step. A checkpoint lets a later attempt
+// skip work, so it has to save the requests of that work.
 //
 // Nothing takes effect before the commit of a successful attempt. The attempt that reads a checkpoint has the saved
 // requests restored, as if it had made them. Work that fails permanently therefore still has no effect.
 //
 // The package does no I/O. The JSON of [Item] is a stored format.
-package asked
+package requestlog
 
 import (
 	"encoding/json"

@@ -1,4 +1,4 @@
-package asked
+package requestlog
 
 import (
 	"encoding/json"

@@ -1,4 +1,4 @@
-package asked
+package requestlog
 
 // Memo tracks the function of one fleet.Memo within one attempt.
 type Memo struct {

@@ -97,7 +97,7 @@ func (c *Core) Resume(t *Task) (waits bool) {
 func (c *Core) resumeWithWorker(t *Task) {
 	t.stepsBeganAt = c.now
 	c.setState(t.mailbox, running)
-	c.supervise(t) // setState has cleared the task's deadline.
+	c.supervise(t)      // setState has cleared the task's deadline.
 	if !c.AwaitCPU(t) { // it need not wait
 		c.emit(Effect{Action: Proceed, Task: t})
 	}

@@ -43,8 +43,9 @@ func TestDocsShowTheTable(t *testing.T) {
 	if !strings.Contains(page, "\n\n"+want+"\n") {
 		t.Errorf("table.md lacks this table:\n%s", want)
 	}
-	if parts := strings.Split(read("docs/lifecycle.md"), "```"); len(parts) < 3 || !strings.Contains(read("DESIGN.md"), parts[1]) {
-		t.Error("DESIGN.md and docs/lifecycle.md do not have the same picture")
+	_, section, _ := strings.Cut(read("docs/handlers.md"), "## The life of an execution")
+	if parts := strings.Split(section, "```"); len(parts) < 3 || !strings.Contains(read("DESIGN.md"), parts[1]) {
+		t.Error("DESIGN.md and docs/handlers.md do not have the same picture")
 	}
 }
 

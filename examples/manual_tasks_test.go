@@ -8,7 +8,6 @@ import (
 	"net/http"
 	"net/http/httptest"
 	"net/url"
-	"path"
 	"path/filepath"
 	"strings"
 	"testing"
@@ -75,12 +74,12 @@ func TestManualLimitsOfJobs(t *testing.T) {
 		started := make(chan string, 100)
 		deliver := func(context.Context, string) (struct{}, error) { return struct{}{}, nil }
 		render := func(ctx context.Context, _ string) (struct{}, error) {
-			started <- path.Dir(fleet.Current(ctx).ID)
+			started <- tenantOf(fleet.Current(ctx).ID)
 			time.Sleep(time.Minute)
 			return struct{}{}, nil
 		}
 		texts := fleet.Job(f, "sms", deliver, fleet.WithLimit(fleet.Limit{Rate: 20, Per: time.Second}))
-		reports := fleet.Job(f, "report", render, fleet.WithLimit(fleet.Limit{Running: 2, By: path.Dir}))
+		reports := fleet.Job(f, "report", render, fleet.WithLimit(fleet.Limit{Running: 2, By: tenantOf}))
 		test.Wait()
 
 		began := time.Now()
@@ -178,4 +177,10 @@ func TestReminderComesAfterAMonth(t *testing.T) {
 			t.Errorf("%+v, %v", info, err)
 		}
 	})
+}
+
+// tenantOf returns "acme" for every id that begins with "acme/".
+func tenantOf(id string) string {
+	tenant, _, _ := strings.Cut(id, "/")
+	return tenant
 }

@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"net/http"
-	"path"
 	"strings"
 	"time"
 
@@ -56,7 +55,7 @@ type agent struct {
 func define(f *fleet.Fleet, model Model, refund Tool, allow func(*http.Request, string) bool) http.Handler {
 	a := agent{model, refund, flow.Question[Approval, string](f, "chat", "approve")}
 	// A chat counts while its steps run, not while it waits.
-	chat := flow.Define(f, "chat", a.converse, fleet.WithLimit(fleet.Limit{Running: 2, By: path.Dir}), flow.WithVersion(1, 0))
+	chat := flow.Define(f, "chat", a.converse, fleet.WithLimit(fleet.Limit{Running: 2, By: tenantOf}), flow.WithVersion(1, 0))
 
 	const at, id = "/chats/{tenant}/{name}", "{tenant}/{name}"
 	return fleethttp.New(fleethttp.Config{Authorize: allow},
@@ -172,4 +171,10 @@ func (a agent) useTool(r *flow.Run, status *Status, wanted int) (string, error) 
 	return flow.Do(r, "refund", func(ctx context.Context, key string) (string, error) {
 		return fmt.Sprintf("%d cents were paid back", granted.Cents), a.refund(ctx, key, granted.Cents)
 	})
+}
+
+// tenantOf returns "acme" for every id that begins with "acme/".
+func tenantOf(id string) string {
+	tenant, _, _ := strings.Cut(id, "/")
+	return tenant
 }

@@ -3,7 +3,7 @@ package main
 import (
 	"context"
 	"fmt"
-	"path"
+	"strings"
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet"
@@ -21,9 +21,15 @@ func defineRateLimited(f *fleet.Fleet, deliver limitedWork) *fleet.Definition[st
 
 // defineTenantLimited runs at most two reports of each tenant at a time. Their ids are like "acme/17".
 func defineTenantLimited(f *fleet.Fleet, render limitedWork) *fleet.Definition[struct{}] {
-	reports := fleet.Define[struct{}](f, "report", fleet.WithLimit(fleet.Limit{Running: 2, By: path.Dir}))
+	reports := fleet.Define[struct{}](f, "report", fleet.WithLimit(fleet.Limit{Running: 2, By: tenantOf}))
 	fleet.On(reports, "run", render)
 	return reports
+}
+
+// tenantOf returns "acme" for every id that begins with "acme/".
+func tenantOf(id string) string {
+	tenant, _, _ := strings.Cut(id, "/")
+	return tenant
 }
 
 func init() {

@@ -5,7 +5,7 @@ import (
 	"database/sql"
 	"errors"
 	"log/slog"
-	"path"
+	"strings"
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet"
@@ -28,7 +28,7 @@ type service struct {
 func newService(f *fleet.Fleet, db *sql.DB, o outside) *service {
 	s := &service{outside: o, db: db, fleet: f}
 	// No tenant sends more than twenty invoices at a time, so none has to wait for another's backlog.
-	perTenant := fleet.WithLimit(fleet.Limit{Running: 20, By: path.Dir})
+	perTenant := fleet.WithLimit(fleet.Limit{Running: 20, By: tenantOf})
 	hold := fleet.WithMiddleware(s.holdIfClosed)
 	s.invoice = fleet.Job(f, "invoice", s.sendInvoice, perTenant, fleet.WithMiddleware(s.reportErrors), hold)
 	s.booking = fleet.Job(f, "booking", s.bookInvoice, fleet.WithMiddleware(s.reportErrors), hold)
@@ -116,7 +116,7 @@ func (s *service) retry(ctx context.Context, tenant string) error {
 
 // holdIfClosed keeps the jobs of a closed tenant from running, and so from enqueuing further jobs.
 func (s *service) holdIfClosed(ctx context.Context, next func(context.Context) error) error {
-	closed, err := isClosed(ctx, s.db, path.Dir(fleet.Current(ctx).ID))
+	closed, err := isClosed(ctx, s.db, tenantOf(fleet.Current(ctx).ID))
 	if err != nil {
 		return err
 	}
@@ -155,4 +155,10 @@ func (s *service) erase(ctx context.Context, tenant string) error {
 	}
 	s.log(ctx).Info("erased", "executions", erased.Executions, "events", erased.Events)
 	return deleteUsers(ctx, s.db, tenant)
+}
+
+// tenantOf returns "acme" for every id that begins with "acme/".
+func tenantOf(id string) string {
+	tenant, _, _ := strings.Cut(id, "/")
+	return tenant
 }

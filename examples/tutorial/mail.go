@@ -3,7 +3,6 @@ package main
 import (
 	"context"
 	"fmt"
-	"path"
 	"strings"
 
 	"github.com/quorate/quorate/actor/fleet"
@@ -24,7 +23,13 @@ func defineMail(f *fleet.Fleet, send Mailer) *MailJob {
 			return struct{}{}, fleet.Permanent(fmt.Errorf("%q is no address", m.To))
 		}
 		return struct{}{}, send(ctx, fleet.Current(ctx).Key, m)
-	}, fleet.WithLimit(fleet.Limit{Running: 5, By: path.Dir}))
+	}, fleet.WithLimit(fleet.Limit{Running: 5, By: tenantOf}))
+}
+
+// tenantOf returns "acme" for every id that begins with "acme/".
+func tenantOf(id string) string {
+	tenant, _, _ := strings.Cut(id, "/")
+	return tenant
 }
 
 // Payment is what the webhook brings, at times more than once.

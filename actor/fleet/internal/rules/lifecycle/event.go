@@ -125,7 +125,7 @@ func (r *Rules) input(x *store.Execution, e *store.InboxEntry) Input {
 	case finished && record.StartsChild(e): // before the end it is like any other start
 		return ChildStart
 	case r.Reuse && record.IsCancelledEvent(x, e):
-		return Withdrawn
+		return CancelledEvent
 	case r.MayCreate(e) && !(finished && belongsToRun(x, e)):
 		return Creating
 	}

@@ -27,11 +27,11 @@ type Input uint8
 
 // The inputs. The first are events.
 const (
-	Creating   Input = iota // an event of the application that may create the execution
-	Ordinary                // any other event of the application
-	Withdrawn               // an event that was cancelled with an earlier run
-	ChildStart              // a start that names a parent
-	Claim                   // a start at an id that the parent has chosen, unless the execution already is that child
+	Creating       Input = iota // an event of the application that may create the execution
+	Ordinary                    // any other event of the application
+	CancelledEvent              // an event that was cancelled with an earlier run
+	ChildStart                  // a start that names a parent
+	Claim                       // a start at an id that the parent has chosen, unless the execution already is that child
 	Timer
 	ChildEnd
 	CancelRequest
@@ -70,20 +70,20 @@ const (
 
 var table = [inputs][record.Phases]Verdict{
 	// queued, running, suspended, halted, finished, reusable
-	Creating:      {Handle, Handle, Wait, Wait, Stray, Restart},
-	Ordinary:      {Stray, Handle, Wait, Wait, Stray, Stray},
-	Withdrawn:     {Ignore, Ignore, Wait, Wait, Ignore, Ignore},
-	ChildStart:    {Handle, Handle, Wait, Wait, TellParent, TellParent},
-	Claim:         {Handle, Decline, Decline, Decline, Decline, Restart},
-	Timer:         {Ignore, Handle, Wait, Wait, Ignore, Ignore},
-	ChildEnd:      {Ignore, Collect, Wait, Wait, Ignore, Ignore},
-	CancelRequest: {Cancel, Cancel, Wait, Wait, Ignore, Restart},
-	Wake:          {Ignore, Ignore, Ignore, Ignore, Complete, Complete},
-	Parking:       {Halt, Halt, Ignore, Ignore, Ignore, Restart},
-	Terminate:     {End, End, End, End, Ignore, Restart},
-	Suspend:       {Hold, Hold, Hold, Hold, Ignore, Restart},
-	Resume:        {GoOn, GoOn, GoOn, GoOn, Ignore, Hurry},
-	Delete:        {Abandon, Abandon, Abandon, Abandon, Remove, Remove},
+	Creating:       {Handle, Handle, Wait, Wait, Stray, Restart},
+	Ordinary:       {Stray, Handle, Wait, Wait, Stray, Stray},
+	CancelledEvent: {Ignore, Ignore, Wait, Wait, Ignore, Ignore},
+	ChildStart:     {Handle, Handle, Wait, Wait, TellParent, TellParent},
+	Claim:          {Handle, Decline, Decline, Decline, Decline, Restart},
+	Timer:          {Ignore, Handle, Wait, Wait, Ignore, Ignore},
+	ChildEnd:       {Ignore, Collect, Wait, Wait, Ignore, Ignore},
+	CancelRequest:  {Cancel, Cancel, Wait, Wait, Ignore, Restart},
+	Wake:           {Ignore, Ignore, Ignore, Ignore, Complete, Complete},
+	Parking:        {Halt, Halt, Ignore, Ignore, Ignore, Restart},
+	Terminate:      {End, End, End, End, Ignore, Restart},
+	Suspend:        {Hold, Hold, Hold, Hold, Ignore, Restart},
+	Resume:         {GoOn, GoOn, GoOn, GoOn, Ignore, Hurry},
+	Delete:         {Abandon, Abandon, Abandon, Abandon, Remove, Remove},
 }
 
 // On returns what an input does to an execution as it is stored. For events see [Rules.Decide].

@@ -11,7 +11,7 @@ import (
 )
 
 var inputNames = [inputs]string{
-	Creating: "an event that may create it", Ordinary: "another event", Withdrawn: "an event cancelled with an earlier run",
+	Creating: "an event that may create it", Ordinary: "another event", CancelledEvent: "an event cancelled with an earlier run",
 	ChildStart: "its start as a child", Claim: "the start of another child at its id", Timer: "a timer", ChildEnd: "the end of a child", CancelRequest: "a request to cancel",
 	Wake: "a wake-up", Parking: "an event is parked that halts", Terminate: "`Terminate`", Suspend: "`Suspend`",
 	Resume: "`Resume`", Delete: "`ActionDelete`",

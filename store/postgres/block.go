@@ -35,6 +35,8 @@ func (e *Engine) runBlockUpTo(c *conn, setup, stmts []engine.Statement, commit e
 	if f == nil {
 		return results[1 : len(list)-1], nil
 	}
+	// After a COMMIT AND CHAIN that may have succeeded, a rollback would hand a pooler a session that was not reset.
+	c.retired = c.retired || f.outcome != engine.NotApplied && commit.SQL == commitAndChain.SQL
 	if !c.retired && !c.wasInterrupted() { // otherwise the connection is closed, which ends the transaction
 		c.rollbackIfOpen()
 	}

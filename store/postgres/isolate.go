@@ -121,6 +121,11 @@ type sessionState struct {
 	hasCitus bool
 }
 
+// hasOnlyLoginSettings reports whether resetting all settings, the user and the role restores the session.
+func (s *sessionState) hasOnlyLoginSettings() bool {
+	return s.isPristine && slices.Equal(s.kept, identitySettings)
+}
+
 // sessionOrigin returns the backend's process id, and the numbers of login triggers, temporary relations and extensions
 // named citus. A pooler or proxy reports a different process id to its client, which reveals it.
 var sessionOrigin = engine.Statement{SQL: "SELECT pg_backend_pid(),(SELECT count(*) FROM pg_event_trigger WHERE evtevent='login' AND evtenabled<>'D')," +
@@ -202,8 +207,7 @@ func (e *Engine) sessionOf(c *conn) sessionState {
 // newIsolation returns the isolation for a request on c. It reads the deferrable constraints if they are out of date.
 func (e *Engine) newIsolation(c *conn, l limits, several, mayReset bool) (_ *isolation, f *failure) {
 	iso := &isolation{limits: l, session: e.sessionOf(c), mayReset: mayReset, several: several, local: make(map[string]string)}
-	hasOnlyLoginSettings := c.session.isPristine && slices.Equal(iso.session.kept, identitySettings)
-	if !several && hasOnlyLoginSettings {
+	if !several && iso.session.hasOnlyLoginSettings() {
 		iso.form = withoutCursor
 	}
 	given := e.pool.servers[0].local

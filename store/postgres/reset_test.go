@@ -4,6 +4,8 @@ import (
 	"testing"
 
 	"github.com/quorate/quorate/internal/sql/appsql"
+	"github.com/quorate/quorate/internal/testing/pgcluster"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -29,7 +31,7 @@ func TestOwnTransactionTakesOneRoundTrip(t *testing.T) {
 }
 
 func TestSessionIsNotUsedAgainIfItsResetFails(t *testing.T) {
-	e := open(t, schema(t))
+	e := open(t, schema(t), WithUnpreparedStatements())
 	stmts := []engine.Statement{
 		st("INSERT INTO t VALUES('session',pg_backend_pid())"),
 		st("SELECT set_config('quorate.kept','',false),set_config('search_path','nowhere',false)"),
@@ -39,5 +41,43 @@ func TestSessionIsNotUsedAgainIfItsResetFails(t *testing.T) {
 	}
 	if n := number(t, e, "SELECT count(*) AS n FROM t WHERE v<>pg_backend_pid()"); n != 1 {
 		t.Error("the commit is lost, or its session is still in use")
+	}
+}
+
+func TestResetAllOfTheApplicationCostsNoConnection(t *testing.T) {
+	e := open(t, schema(t))
+	stmts := []engine.Statement{st("INSERT INTO t VALUES('session',pg_backend_pid())"), st("RESET ALL")}
+	if _, err := commitNamed(appsql.OwnName)(t.Context(), e, stmts...); err != nil {
+		t.Fatal(err)
+	}
+	if n := number(t, e, "SELECT count(*) AS n FROM pg_stat_activity,t WHERE v=pid AND state NOT LIKE '%aborted%'"); n != 1 {
+		t.Error("the session has ended")
+	}
+}
+
+func TestUnconfirmedCommitLeavesNoRoleOnAPoolersSession(t *testing.T) {
+	testkit.Slow(t)
+	ctx := t.Context()
+	server := pgcluster.NewPrimary(t, "--synchronous_standby_names=absent", "--synchronous_commit=local")
+	connectPlain(t, server.URL(), "CREATE TABLE t(v int); CREATE ROLE tenant", nil)
+	bouncer := pgcluster.NewBouncer(t, server.URL(), "default_pool_size=1")
+	for name, opts := range map[string][]Option{"default": nil, "named settings": {WithSessionSettings()}} {
+		e := open(t, bouncer.URL, opts...)
+		done := make(chan error, 1)
+		go func() {
+			change := st("SELECT set_config('synchronous_commit','on',true),set_config('role','tenant',false)")
+			_, err := commitNamed(appsql.OwnName)(ctx, e, st("INSERT INTO t VALUES(1)"), change)
+			done <- err
+		}()
+		if err := server.Await(ctx, "SELECT pg_cancel_backend(pid) FROM pg_stat_activity WHERE wait_event='SyncRep'"); err != nil {
+			t.Fatal(err)
+		}
+		if err := <-done; engine.OutcomeOf(err) != engine.Unknown {
+			t.Errorf("%s: got %v, want an unknown outcome", name, err)
+		}
+		seen, err := connectPlain(t, bouncer.URL, "SELECT 1", nil).Exec(ctx, "SELECT current_user").ReadAll()
+		if err != nil || string(seen[0].Rows[0][0]) == "tenant" {
+			t.Errorf("%s: another client has got the step's role: %v", name, err)
+		}
 	}
 }

@@ -44,7 +44,7 @@ func (c *conn) send(p *pgconn.Pipeline, j *job, plans []*prepared, types map[str
 	m := sendMemoryPool.Get().(*sendMemory)
 	var last unnamed
 	for from := 0; ; {
-		to, size := j.piece(from)
+		to, size := j.piece(from, plans)
 		if size > cap(m.messages) {
 			m.messages = make(sendBuffer, 0, size+size/4)
 		}
@@ -81,10 +81,10 @@ func (c *conn) send(p *pgconn.Pipeline, j *job, plans []*prepared, types map[str
 }
 
 // piece returns the end index of the piece that begins with the statement at from, and its estimated size in bytes.
-func (j *job) piece(from int) (to, size int) {
+func (j *job) piece(from int, plans []*prepared) (to, size int) {
 	for to = from; to < len(j.stmts) && size < pieceBytes; to++ {
 		size += encodedSize(&j.stmts[to])
-		if j.unprepared {
+		if plans[to] == nil {
 			size += 2 * len(j.texts[to].sql)
 		}
 	}

@@ -38,12 +38,12 @@ func (f *Fleet) endAncestorsFirst(ctx context.Context, a Action, found []store.S
 		depth := tree.DepthBelow(waiters[i])
 		generations[depth] = append(generations[depth], it)
 	}
-	patience := ancestry.PatienceWithin(ctx)
+	waitLimit := ancestry.WaitLimitWithin(ctx)
 	for depth, generation := range generations {
 		n, err := f.doEach(ctx, a, generation, waiting, f.control)
 		ended += n
 		if err == nil && a == ActionCancel && depth < len(tree.Generations) {
-			err = ancestry.AwaitCancellations(ctx, f.control, tree.Generations[depth], patience.Deadline())
+			err = ancestry.AwaitCancellations(ctx, f.control, tree.Generations[depth], waitLimit.Deadline())
 		}
 		if err != nil {
 			return ended, err

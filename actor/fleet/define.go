@@ -119,7 +119,7 @@ type Definition[S any] struct {
 // store.ErrNotFound, or the previous execution if the id is being reused. Use [Fleet.Inspect] to see an
 // execution that is still queued.
 func (d *Definition[S]) Load(ctx context.Context, id string) (state S, x *store.Execution, err error) {
-	if queued.ShallTell(ctx, id) {
+	if queued.WantsQueuedCheck(ctx, id) {
 		if x, err = d.f.queued.Latest(ctx, d.d.name, id); err == nil && x.Status == StatusQueued {
 			err = queued.ErrQueued
 		}

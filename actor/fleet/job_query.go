@@ -82,7 +82,7 @@ type ListedJob struct {
 func (f *Fleet) Jobs(ctx context.Context, q JobQuery) (JobPage, error) {
 	read := joblist.ReadByID
 	if q.NewestFirst {
-		read = joblist.ReadOn
+		read = joblist.ReadFullPage
 	}
 	found, err := read(ctx, f.store.Sync(), q.list())
 	page := JobPage{Next: found.Next}

@@ -17,7 +17,7 @@ import (
 
 // counted is the jobs and runs of all definitions by state.
 type counted struct {
-	census joblist.Census
+	census joblist.CountsByDefinition
 	age    time.Duration // of the large counts
 	// inexact is why those have stopped early, or nil.
 	inexact error

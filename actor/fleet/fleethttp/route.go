@@ -62,7 +62,7 @@ func Read[S any](path, id string, load func(ctx context.Context, id string) (S, 
 		State   *S           `json:"state"`
 	}
 	return Route{http.MethodGet, path, id, http.StatusOK, func(ctx context.Context, r request) (any, error) {
-		state, x, err := load(queued.Tell(ctx, r.id), r.id)
+		state, x, err := load(queued.WithQueuedCheck(ctx, r.id), r.id)
 		loadedQueued := err == nil && x != nil && x.Status == fleet.StatusQueued
 		if errors.Is(err, queued.ErrQueued) || loadedQueued {
 			return view{ID: r.id, Status: fleet.StatusQueued}, nil

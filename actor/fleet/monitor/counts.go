@@ -10,8 +10,8 @@ import (
 )
 
 // countJobs counts the jobs and runs of all definitions by state.
-func (r *request) countJobs() (joblist.Census, error) {
-	quick, err := r.h.census.getFor(r, func(ctx context.Context) (joblist.Census, error) {
+func (r *request) countJobs() (joblist.CountsByDefinition, error) {
+	quick, err := r.h.census.getFor(r, func(ctx context.Context) (joblist.CountsByDefinition, error) {
 		return joblist.Count(ctx, r.h.fleet.Store().Sync(), "")
 	})
 	if err != nil {
@@ -21,7 +21,7 @@ func (r *request) countJobs() (joblist.Census, error) {
 }
 
 // refine makes large counts exact. The result is for all viewers, so the count goes on if this one leaves.
-func (r *request) refine(quick joblist.Census) joblist.Census {
+func (r *request) refine(quick joblist.CountsByDefinition) joblist.CountsByDefinition {
 	census, age, err := r.h.exact.Refine(context.WithoutCancel(r.Context()), r.h.fleet.Store().Sync(), quick)
 	if err != nil {
 		r.h.log.Warn("monitor: large counts are shown as lower bounds", "error", err)

@@ -15,7 +15,7 @@ import (
 
 // failed returns what has ended with an error, the most frequent first: jobs and runs by definition, and then the
 // executions that are left. The index of errors knows neither definitions nor the earlier jobs of an id.
-func (h *Handler) failed(ctx context.Context, census joblist.Census, indexed []store.ErrorCount) (groups []failing, err error) {
+func (h *Handler) failed(ctx context.Context, census joblist.CountsByDefinition, indexed []store.ErrorCount) (groups []failing, err error) {
 	var latest []tables.Failure
 	if census.Sum()[jobrows.Failed].N > 0 {
 		if latest, err = joblist.LatestFailures(ctx, h.fleet.Store().Sync(), mostGrouped); err != nil {

@@ -159,7 +159,7 @@ func (r *request) tabsOf(counts joblist.Counts, q joblist.Query) (tabs []tab) {
 }
 
 // lookBesideJobs finds what the box finds that is no job or run.
-func (r *request) lookBesideJobs(l *listOfJobs, text string, census joblist.Census) error {
+func (r *request) lookBesideJobs(l *listOfJobs, text string, census joblist.CountsByDefinition) error {
 	switch _, err := selection.ByID(r.Context(), r.h.fleet, text); {
 	case err == nil:
 		l.Named = text

@@ -37,7 +37,7 @@ type Handler struct {
 	options
 	fleet   *fleet.Fleet
 	recent  *recent[*overview]
-	census  *recent[joblist.Census]
+	census  *recent[joblist.CountsByDefinition]
 	exact   joblist.ExactCounts
 	traffic traffic
 	pacer   pacer
@@ -95,7 +95,7 @@ func New(f *fleet.Fleet, opts ...Option) (*Handler, error) {
 	if f == nil {
 		return nil, &store.InvalidError{Field: "fleet", Reason: "is nil"}
 	}
-	h := &Handler{fleet: f, recent: newRecent[*overview](), census: newRecent[joblist.Census]()}
+	h := &Handler{fleet: f, recent: newRecent[*overview](), census: newRecent[joblist.CountsByDefinition]()}
 	h.submissions.owner, h.submissions.byTicket = rand.Text(), make(map[ticket]*submission)
 	option.Apply(&h.options, opts)
 	if h.access == nil {

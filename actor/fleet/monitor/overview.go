@@ -55,7 +55,7 @@ type overview struct {
 	Calm          bool
 	Failed        store.Count // executions, however long ago
 
-	census joblist.Census
+	census joblist.CountsByDefinition
 }
 
 // failing is what fails with one error.
@@ -178,7 +178,7 @@ func (h *Handler) look(ctx context.Context) (_ *overview, err error) {
 }
 
 // sortOutJobs lets jobs and runs be spoken of in their own words.
-func (o *overview) sortOutJobs(census joblist.Census) {
+func (o *overview) sortOutJobs(census joblist.CountsByDefinition) {
 	for _, s := range o.Status {
 		row, counts := standingRow{Status: s}, census[s.DefinitionID]
 		if o.Records.IsAllOf(&s) {
@@ -264,7 +264,7 @@ func (o *overview) findStuck(suspended store.Page) {
 }
 
 // sumUp writes the headline.
-func (o *overview) sumUp(census joblist.Census) {
+func (o *overview) sumUp(census joblist.CountsByDefinition) {
 	var parked, retrying, hung store.Count
 	often := false
 	for _, s := range o.Status {

@@ -39,7 +39,7 @@ type paced struct {
 	next    *nextStep // likewise, or nil
 	// isUndoable tells of a cancellation that next is its undo. counted has its jobs, if its form has named them.
 	isUndoable bool
-	counted    jobaction.Roster
+	counted    jobaction.PreviewedJobs
 }
 
 // nextStep is a link that follows a change.

@@ -14,7 +14,7 @@ func (e *Erasure) readChanges(ctx context.Context) ([]tables.Logged, error) {
 
 // redactChanges takes the victims out of the audit log. That comes before their removal, after which nothing
 // would tell that a descendant was one.
-func (s *survey) redactChanges(ctx context.Context) error {
+func (s *scan) redactChanges(ctx context.Context) error {
 	for range maxPasses {
 		var redactions []tables.Redaction
 		for _, c := range s.changes {

@@ -27,13 +27,13 @@ type caller struct {
 type stage int
 
 const (
-	callerApart  stage = iota // no survey has found it among the victims
-	callerSpared              // it is a victim, and waits for the others
-	callerGoing               // it is removed like any other
+	callerUnaffected stage = iota // no survey has found it among the victims
+	callerSpared                  // it is a victim, and waits for the others
+	callerRemoving                // it is removed like any other
 )
 
-// callerBehind returns nil if ctx is not that of the application's code in a fleet.
-func callerBehind(ctx context.Context) *caller {
+// callerFrom returns nil if ctx is not that of the application's code in a fleet.
+func callerFrom(ctx context.Context) *caller {
 	call := invoke.RunningCallOf(ctx)
 	if call == nil {
 		return nil
@@ -46,8 +46,8 @@ func callerBehind(ctx context.Context) *caller {
 // notice finds out whether the caller is a victim, and spares the caller if so. A direct call, whose event is not in
 // the inbox, is then stopped with an error and comes again through the inbox. Without a stored event nothing would
 // repeat the erasure, and the call's commit would create the erased id anew.
-func (c *caller) notice(s *survey) error {
-	if c == nil || c.stage != callerApart {
+func (c *caller) spareIfCandidate(s *scan) error {
+	if c == nil || c.stage != callerUnaffected {
 		return nil
 	}
 	if s.byID[c.id] == nil && !s.Target.covers(c.id) {
@@ -68,7 +68,7 @@ func (c *caller) isStopped() bool { return errors.Is(context.Cause(c.Ctx), fault
 // isAwaitedBy reports whether a wake event has already stopped the caller, and stays in the inbox only until the caller
 // returns. The erasure must not wait for that event, since the caller is waiting for the erasure.
 func (c *caller) isAwaitedBy(wake event) bool {
-	if c == nil || c.stage != callerGoing {
+	if c == nil || c.stage != callerRemoving {
 		return false
 	}
 	return wake.definition == c.definition && wake.ID == c.id && c.isStopped()
@@ -82,26 +82,26 @@ func (e *Erasure) runWithCallerLast(ctx context.Context) error {
 	}
 	detached := context.WithoutCancel(ctx)
 	switch {
-	case err == nil && e.caller.stage == callerApart:
+	case err == nil && e.caller.stage == callerUnaffected:
 		return nil
 	case err != nil && !e.hasLostCaller(detached):
 		return err
 	}
-	e.caller.stage = callerGoing
+	e.caller.stage = callerRemoving
 	return e.finishAlone(detached)
 }
 
 // contextOfReports returns the context for the reports that follow the passes. If the erasure has removed its own caller,
 // the end of ctx does not mean that anybody has given up. Each report has a time limit of its own.
 func (e *Erasure) contextOfReports(ctx context.Context) context.Context {
-	if e.caller != nil && e.caller.stage == callerGoing {
+	if e.caller != nil && e.caller.stage == callerRemoving {
 		return context.WithoutCancel(ctx)
 	}
 	return ctx
 }
 
-// lastPatience is for how long the passes that remove the caller are repeated while the database fails.
-const lastPatience = time.Minute
+// finalRetryLimit is for how long the passes that remove the caller are repeated while the database fails.
+const finalRetryLimit = time.Minute
 
 // finishAlone runs the passes that remove the caller, and retries them while the database fails. No later attempt of
 // the caller can be relied on, since even a request that failed may have removed the caller.
@@ -113,8 +113,8 @@ func (e *Erasure) finishAlone(ctx context.Context) error {
 			e.noted = noted
 			err = e.runPasses(ctx)
 		}
-		mayPass := errors.Is(err, store.ErrUnavailable) || errors.Is(err, store.ErrOutcomeUnknown)
-		if !mayPass || time.Since(began) > lastPatience {
+		isTransient := errors.Is(err, store.ErrUnavailable) || errors.Is(err, store.ErrOutcomeUnknown)
+		if !isTransient || time.Since(began) > finalRetryLimit {
 			return err
 		}
 		retry.Sleep(ctx, pause.NextBackOff())

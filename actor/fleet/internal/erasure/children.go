@@ -11,7 +11,7 @@ import (
 var MaxChildren = 5000
 
 // findChildrenBetween adds the children that have begun of all ids from one text up to another.
-func (s *survey) findChildrenBetween(ctx context.Context, from, end string) error {
+func (s *scan) findChildrenBetween(ctx context.Context, from, end string) error {
 	for after := (tables.Link{Parent: from}); ; {
 		links, err := s.tables().LinksBehind(ctx, after, end, MaxChildren)
 		if err != nil {
@@ -25,7 +25,7 @@ func (s *survey) findChildrenBetween(ctx context.Context, from, end string) erro
 }
 
 // findChildrenOf adds the children that have begun of up to idsAtOnce ids.
-func (s *survey) findChildrenOf(ctx context.Context, parents []string) error {
+func (s *scan) findChildrenOf(ctx context.Context, parents []string) error {
 	links, err := s.tables().LinksOf(ctx, parents, MaxChildren)
 	if err != nil {
 		return err
@@ -42,16 +42,16 @@ func (s *survey) findChildrenOf(ctx context.Context, parents []string) error {
 }
 
 // addChildren adds those that are the erasure's. Of the children of a chosen id, only their rows tell that.
-func (s *survey) addChildren(ctx context.Context, links []tables.Link) error {
-	var doubtful []tables.Link
+func (s *scan) addChildren(ctx context.Context, links []tables.Link) error {
+	var uncertain []tables.Link
 	for _, l := range links {
 		if s.ownsAllChildrenOf(l.Parent) || s.covers(l.Child) {
 			s.addChild(l.Child)
 		} else {
-			doubtful = append(doubtful, l)
+			uncertain = append(uncertain, l)
 		}
 	}
-	for some := range slices.Chunk(doubtful, idsAtOnce) {
+	for some := range slices.Chunk(uncertain, idsAtOnce) {
 		ids := make([]string, len(some))
 		for i, l := range some {
 			ids[i] = l.Child
@@ -74,13 +74,13 @@ func (s *survey) addChildren(ctx context.Context, links []tables.Link) error {
 	return nil
 }
 
-func (s *survey) addChild(id string) {
+func (s *scan) addChild(id string) {
 	v := s.add(id)
 	v.whole, v.listed = true, true
 }
 
 // findChildren adds the children of victims that have begun or emitted.
-func (s *survey) findChildren(ctx context.Context, of []*victim) error {
+func (s *scan) findChildren(ctx context.Context, of []*candidate) error {
 	var parents []string
 	for _, v := range of {
 		if v.whole && !s.Target.covers(v.id) { // listCovered has the others
@@ -96,7 +96,7 @@ func (s *survey) findChildren(ctx context.Context, of []*victim) error {
 }
 
 // findOrphans adds what children have spawned at chosen ids that others have taken since.
-func (s *survey) findOrphans(ctx context.Context, named []string) error {
+func (s *scan) findOrphans(ctx context.Context, named []string) error {
 	taken := slices.DeleteFunc(slices.Clone(named), s.covers)
 	for some := range slices.Chunk(taken, idsAtOnce) {
 		if err := s.findChildrenOf(ctx, some); err != nil {
@@ -107,6 +107,6 @@ func (s *survey) findOrphans(ctx context.Context, named []string) error {
 }
 
 // claimRows claims the children that a parent has in rows of their own.
-func (s *survey) claimRows(ctx context.Context, parent, prefix string) error {
+func (s *scan) claimRows(ctx context.Context, parent, prefix string) error {
 	return s.tables().ChildRows(ctx, parent, func(child string) { s.claim(parent, prefix, child) })
 }

@@ -79,7 +79,7 @@ func (t Target) key() string {
 
 const (
 	// share is the part of the database's time that an erasure takes.
-	share = 0.2
+	timeShare = 0.2
 	// maxPasses is how often it tries while something new keeps coming.
 	maxPasses = 10
 )
@@ -92,15 +92,15 @@ type Erasure struct {
 	Target Target
 	cleanup.Witness
 
-	db       cleanup.DB
-	caller   *caller // nil unless the application's code in a fleet has called it
-	removed  cleanup.Removed
-	hasTold  bool             // a parent or a caller has heard of the erasure
-	noted    map[string]*note // the ids in quorate_erasing
-	changes  []tables.Logged  // of the audit log
-	left     map[string]bool  // the ids that were reported
-	pace     int              // ids for the next transaction
-	overhead int              // rows that the last pass has read, and that the next may read again
+	db          cleanup.DB
+	caller      *caller // nil unless the application's code in a fleet has called it
+	removed     cleanup.Removed
+	hasNotified bool             // a parent or a caller has heard of the erasure
+	noted       map[string]*note // the ids in quorate_erasing
+	changes     []tables.Logged  // of the audit log
+	left        map[string]bool  // the ids that were reported
+	idsPerTx    int              // ids for the next transaction
+	overhead    int              // rows that the last pass has read, and that the next may read again
 }
 
 // Audited is Run with an entry in the audit log.
@@ -124,8 +124,8 @@ func (e *Erasure) Run(ctx context.Context, db cleanup.DB) (cleanup.Removed, erro
 	if err := e.Target.Check(); err != nil {
 		return cleanup.Removed{}, err
 	}
-	e.db, e.pace = db.Throttled(share), minPace
-	e.caller, e.left = callerBehind(ctx), make(map[string]bool)
+	e.db, e.idsPerTx = db.Throttled(timeShare), minIDsPerTx
+	e.caller, e.left = callerFrom(ctx), make(map[string]bool)
 	err := e.run(ctx)
 	if err == nil {
 		err = e.emptyLog(e.contextOfReports(ctx))
@@ -136,7 +136,7 @@ func (e *Erasure) Run(ctx context.Context, db cleanup.DB) (cleanup.Removed, erro
 	if err == nil && e.Target.Prefix {
 		e.reportGeneratedIDs(e.contextOfReports(ctx))
 	}
-	if hasChanged := e.hasTold || e.removed != (cleanup.Removed{}); hasChanged && errors.Is(err, engine.ErrNotApplied) {
+	if hasChanged := e.hasNotified || e.removed != (cleanup.Removed{}); hasChanged && errors.Is(err, engine.ErrNotApplied) {
 		err = failure.Why(err) // it must not read as "nothing has happened"
 	}
 	if err != nil {
@@ -166,7 +166,7 @@ func (e *Erasure) runPasses(ctx context.Context) error {
 		if err != nil {
 			return err
 		}
-		if len(s.pending(s.victims)) == 0 && e.removed == before {
+		if len(s.pending(s.candidates)) == 0 && e.removed == before {
 			return cleanup.ForgetLosers(ctx, e.db)
 		}
 		if !s.full || e.removed == before {
@@ -176,18 +176,18 @@ func (e *Erasure) runPasses(ctx context.Context) error {
 	return errArriving
 }
 
-func (e *Erasure) pass(ctx context.Context) (*survey, error) {
-	s := newSurvey(e)
-	ready, err := s.take(ctx)
+func (e *Erasure) pass(ctx context.Context) (*scan, error) {
+	s := newScan(e)
+	ready, err := s.collect(ctx)
 	if err != nil {
 		return s, err
 	}
-	if err := e.caller.notice(s); err != nil {
+	if err := e.caller.spareIfCandidate(s); err != nil {
 		return s, err
 	}
-	var found []*victim
+	var found []*candidate
 	settled := !s.full
-	for _, v := range s.victims {
+	for _, v := range s.candidates {
 		isNew := e.noted[v.id] == nil && v.whole && !e.Target.covers(v.id)
 		if isNew {
 			found = append(found, v)

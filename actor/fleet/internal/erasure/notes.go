@@ -18,7 +18,7 @@ func (e *Erasure) readNotes(ctx context.Context) (map[string]*note, error) {
 	return noted, err
 }
 
-func (e *Erasure) writeNotes(ctx context.Context, found []*victim) error {
+func (e *Erasure) writeNotes(ctx context.Context, found []*candidate) error {
 	var spawned, chosen []string
 	for _, v := range found {
 		e.noted[v.id] = &note{chosen: v.chosen}

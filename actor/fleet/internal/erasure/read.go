@@ -16,7 +16,7 @@ const page = tables.ErasurePage
 func (e *Erasure) tables() tables.Erasure { return tables.Erasure{DB: e.db} }
 
 // listCovered adds the ids that the target covers, and then the children of such ids.
-func (s *survey) listCovered(ctx context.Context) error {
+func (s *scan) listCovered(ctx context.Context) error {
 	list := func(id string) {
 		if s.Target.covers(id) && s.addRoot(id, s.roomForListed()) != nil {
 			s.byID[id].listed = true
@@ -40,7 +40,7 @@ func (s *survey) listCovered(ctx context.Context) error {
 }
 
 // addWriters adds the chosen ids at which children have emitted. Others may have followed them there.
-func (s *survey) addWriters(written tables.Written) {
+func (s *scan) addWriters(written tables.Written) {
 	for _, id := range written.IDs {
 		s.add(id).chosen = true
 	}

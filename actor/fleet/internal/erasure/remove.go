@@ -16,45 +16,45 @@ import (
 )
 
 const (
-	// A transaction takes between minPace and maxPace ids, as many as it removes in about quick.
-	minPace, maxPace = 4, 512
-	quick            = 50 * time.Millisecond
-	maxEvents        = 2000
+	// A transaction takes between minIDsPerTx and maxIDsPerTx ids, as many as it removes in about quick.
+	minIDsPerTx, maxIDsPerTx = 4, 512
+	targetTxTime             = 50 * time.Millisecond
+	maxEvents                = 2000
 
 	// patience is how long an erasure waits for owners to stop their handlers.
-	patience = 5 * time.Second
+	ownerWaitLimit = 5 * time.Second
 )
 
 // remove removes the victims, and waits until their owners have heard of it.
-func (e *Erasure) remove(ctx context.Context, s *survey, victims []*victim) error {
+func (e *Erasure) remove(ctx context.Context, s *scan, candidates []*candidate) error {
 	r := removal{Erasure: e, workers: make(map[string]bool)}
-	for len(victims) > 0 {
+	for len(candidates) > 0 {
 		n := 1
-		for events := len(victims[0].events); n < min(e.pace, len(victims)); n++ {
-			events += len(victims[n].events)
+		for events := len(candidates[0].events); n < min(e.idsPerTx, len(candidates)); n++ {
+			events += len(candidates[n].events)
 			if events > maxEvents {
 				break
 			}
 		}
-		for _, v := range victims[:n] {
-			err := s.tell(ctx, v)
+		for _, v := range candidates[:n] {
+			err := s.notifyWaiters(ctx, v)
 			if err == nil && v.shared && v.occupied {
-				err = s.vacate(ctx, v)
+				err = s.emptySharedChild(ctx, v)
 			}
 			if err != nil {
 				return err
 			}
 		}
 		began := time.Now()
-		if err := r.removeTogether(ctx, victims[:n]); err != nil {
+		if err := r.removeTogether(ctx, candidates[:n]); err != nil {
 			return err
 		}
-		if work := time.Duration(share * float64(time.Since(began))); work > quick {
-			e.pace = max(e.pace/2, minPace)
-		} else if work <= quick/2 {
-			e.pace = min(2*e.pace, maxPace)
+		if work := time.Duration(timeShare * float64(time.Since(began))); work > targetTxTime {
+			e.idsPerTx = max(e.idsPerTx/2, minIDsPerTx)
+		} else if work <= targetTxTime/2 {
+			e.idsPerTx = min(2*e.idsPerTx, maxIDsPerTx)
 		}
-		victims = victims[n:]
+		candidates = candidates[n:]
 	}
 	return e.awaitOwners(ctx, r.woken)
 }
@@ -66,9 +66,9 @@ type removal struct {
 	woken   []string        // ids for which wake events wait
 }
 
-func (r *removal) removeTogether(ctx context.Context, victims []*victim) error {
+func (r *removal) removeTogether(ctx context.Context, candidates []*candidate) error {
 	var events []event
-	for _, v := range victims {
+	for _, v := range candidates {
 		events = append(events, v.events...)
 	}
 	// Of a long queue the end goes first, so that no event is handled without those before it.
@@ -78,10 +78,10 @@ func (r *removal) removeTogether(ctx context.Context, victims []*victim) error {
 			return err
 		}
 	}
-	if err := r.removeAndWake(ctx, victims, events); err != nil {
+	if err := r.removeAndWake(ctx, candidates, events); err != nil {
 		return err
 	}
-	for _, v := range victims {
+	for _, v := range candidates {
 		if n := r.noted[v.id]; n != nil {
 			n.removed = true
 		}
@@ -90,20 +90,20 @@ func (r *removal) removeTogether(ctx context.Context, victims []*victim) error {
 }
 
 // removeAndWake is one transaction, which also tells the owners that may have a state or events in memory.
-func (r *removal) removeAndWake(ctx context.Context, victims []*victim, events []event) error {
+func (r *removal) removeAndWake(ctx context.Context, candidates []*candidate, events []event) error {
 	type mailbox struct{ definition, id string }
 	var tx cleanup.Erasure
 	gone, deleted := make(map[mailbox][]int64), make(map[string]bool)
-	for _, v := range victims {
+	for _, v := range candidates {
 		erased := cleanup.Erased{ID: v.id}
-		if v.row != nil && (v.goesWhole() || v.occupied) {
+		if v.row != nil && (v.isRemovedWhole() || v.occupied) {
 			erased.Created = &v.row.created
 			if !v.row.finished {
 				gone[mailbox{v.row.definition, v.id}] = nil
 			}
 		}
 		deleted[v.id] = true
-		if v.goesWhole() {
+		if v.isRemovedWhole() {
 			tx.IDs = append(tx.IDs, erased)
 			continue
 		}
@@ -196,7 +196,7 @@ func (e *Erasure) awaitOwners(ctx context.Context, ids []string) error {
 			}
 			if len(wakes) == 0 {
 				break
-			} else if !worthWaiting || time.Since(began) >= patience {
+			} else if !worthWaiting || time.Since(began) >= ownerWaitLimit {
 				if err := e.erase(ctx, cleanup.Erasure{Uncounted: wakes}); err != nil {
 					return err
 				}

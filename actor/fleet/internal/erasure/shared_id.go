@@ -24,12 +24,12 @@ type origin struct {
 }
 
 // ownsAllChildrenOf reports whether whatever names a parent is to go.
-func (s *survey) ownsAllChildrenOf(parent string) bool {
+func (s *scan) ownsAllChildrenOf(parent string) bool {
 	return s.Target.covers(parent) || s.covers(parent) && !s.byID[parent].chosen
 }
 
 // owns reports whether an execution or an event at an id comes from what is erased.
-func (s *survey) owns(id string, o origin) bool {
+func (s *scan) owns(id string, o origin) bool {
 	switch {
 	case s.ownsAllChildrenOf(o.parent):
 		return true
@@ -43,7 +43,7 @@ func (s *survey) owns(id string, o origin) bool {
 }
 
 // reportIfUnknown is for a child or a start that stays. It reports the parent's id if that child may be the erasure's after all.
-func (s *survey) reportIfUnknown(o origin) {
+func (s *scan) reportIfUnknown(o origin) {
 	if o.onBehalfOf == "" && s.covers(o.parent) {
 		s.reportLeft(o.parent)
 	}
@@ -62,9 +62,9 @@ func (e *Erasure) reportLeft(id string) {
 	}
 }
 
-// spareOthers finds the chosen ids that are shared, and leaves them only the events that are to go.
-func (s *survey) spareOthers(ctx context.Context, some []*victim) error {
-	some = slices.DeleteFunc(slices.Clone(some), func(v *victim) bool { return !v.chosen || s.Target.covers(v.id) })
+// excludeOtherWork finds the chosen ids that are shared, and leaves them only the events that are to go.
+func (s *scan) excludeOtherWork(ctx context.Context, some []*candidate) error {
+	some = slices.DeleteFunc(slices.Clone(some), func(v *candidate) bool { return !v.chosen || s.Target.covers(v.id) })
 	for some := range slices.Chunk(some, 32) { // streams may be long
 		rows, err := s.tables().Writers(ctx, idsOf(some))
 		if err != nil {
@@ -119,7 +119,7 @@ func (s *survey) spareOthers(ctx context.Context, some []*victim) error {
 
 // findOtherCallers finds the ids of child jobs that have replies or Once keys. A job gets no event but its start, and
 // that of a child has neither, so they are of other jobs.
-func (s *survey) findOtherCallers(ctx context.Context, some []*victim) error {
+func (s *scan) findOtherCallers(ctx context.Context, some []*candidate) error {
 	var jobs []string
 	for _, v := range some {
 		if v.row != nil && s.mayBeJob(v.row) {
@@ -141,7 +141,7 @@ func (s *survey) findOtherCallers(ctx context.Context, some []*victim) error {
 }
 
 // findOtherJobs finds the ids whose history has jobs of others.
-func (s *survey) findOtherJobs(ctx context.Context, some []*victim) error {
+func (s *scan) findOtherJobs(ctx context.Context, some []*candidate) error {
 	jobs, err := s.tables().EarlierJobsAt(ctx, idsOf(some))
 	for _, job := range jobs {
 		if !s.owns(job.ID, origin{job.Parent, job.OnBehalfOf}) {
@@ -152,7 +152,7 @@ func (s *survey) findOtherJobs(ctx context.Context, some []*victim) error {
 }
 
 // mayBeJob goes by the definition if this process has it. The row alone does not tell a job from a handler with WithReuse.
-func (s *survey) mayBeJob(r *row) bool {
+func (s *scan) mayBeJob(r *row) bool {
 	if rules := s.Rules(r.definition); rules != nil {
 		return rules.Job
 	}
@@ -160,7 +160,7 @@ func (s *survey) mayBeJob(r *row) bool {
 }
 
 // warnOfReused names the ids at which another execution has replaced a child, since nothing tells what that has left there.
-func (s *survey) warnOfReused(ctx context.Context) error {
+func (s *scan) warnOfReused(ctx context.Context) error {
 	for some := range slices.Chunk(s.named, idsAtOnce) {
 		rows, err := s.readRows(ctx, some)
 		if err != nil {
@@ -177,7 +177,7 @@ func (s *survey) warnOfReused(ctx context.Context) error {
 
 // vacate empties the child that is stored at a shared id. Deleting it would take the others' entries of the stream
 // along, and revive their jobs that were cancelled.
-func (s *survey) vacate(ctx context.Context, v *victim) error {
+func (s *scan) emptySharedChild(ctx context.Context, v *candidate) error {
 	var starts int
 	empty := func(c *store.Commit) error {
 		if c.Execution.ParentID != v.row.parent {

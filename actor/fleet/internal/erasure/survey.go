@@ -14,7 +14,7 @@ import (
 )
 
 // victim is an id with what was found of it.
-type victim struct {
+type candidate struct {
 	id string
 	// whole is false while only a parent claims it. It stays so if another execution has the id; then only the
 	// events go by which that parent would start it.
@@ -33,28 +33,28 @@ type victim struct {
 	events   []event
 }
 
-func (v *victim) goesWhole() bool { return v.whole && !v.shared }
+func (v *candidate) isRemovedWhole() bool { return v.whole && !v.shared }
 
 // hasRows reports whether the survey has seen something that is to go.
-func (v *victim) hasRows() bool {
+func (v *candidate) hasRows() bool {
 	if len(v.events)+len(v.writers) > 0 || v.occupied {
 		return true
 	}
-	return v.goesWhole() && (v.listed || v.row != nil)
+	return v.isRemovedWhole() && (v.listed || v.row != nil)
 }
 
-func (v *victim) needsRemoval() bool { return v.hasRows() || v.goesWhole() && v.fresh }
+func (v *candidate) needsRemoval() bool { return v.hasRows() || v.isRemovedWhole() && v.fresh }
 
 // survey is what one pass finds.
-type survey struct {
+type scan struct {
 	*Erasure
-	victims []*victim // parents before their children
-	byID    map[string]*victim
-	named   []string          // the ids that parents have chosen for their children
-	namedBy map[string]string // the parents of the children that those at chosen ids name
-	roots   int               // victims that the target covers
-	scanned int               // events that it has gone through
-	full    bool              // more is left for the next pass
+	candidates []*candidate // parents before their children
+	byID       map[string]*candidate
+	named      []string          // the ids that parents have chosen for their children
+	namedBy    map[string]string // the parents of the children that those at chosen ids name
+	roots      int               // victims that the target covers
+	scanned    int               // events that it has gone through
+	full       bool              // more is left for the next pass
 }
 
 const (
@@ -69,15 +69,15 @@ var MinRoots = 10_000
 
 // roomForListed is how many ids it takes from the indexes. Each pass goes through the inbox and the notes again, so it takes as
 // many ids as those have rows, and the work stays linear. For the same reason it takes all that it meets in the inbox.
-func (s *survey) roomForListed() int { return min(max(MinRoots, s.overhead), maxRoots) }
+func (s *scan) roomForListed() int { return min(max(MinRoots, s.overhead), maxRoots) }
 
 // pending returns those of some victims that are to be removed now.
-func (s *survey) pending(victims []*victim) []*victim {
-	return slices.DeleteFunc(slices.Clone(victims), func(v *victim) bool { return !v.needsRemoval() || s.caller.isSpared(v.id) })
+func (s *scan) pending(candidates []*candidate) []*candidate {
+	return slices.DeleteFunc(slices.Clone(candidates), func(v *candidate) bool { return !v.needsRemoval() || s.caller.isSpared(v.id) })
 }
 
-func newSurvey(e *Erasure) *survey {
-	s := &survey{Erasure: e, byID: make(map[string]*victim), namedBy: make(map[string]string)}
+func newScan(e *Erasure) *scan {
+	s := &scan{Erasure: e, byID: make(map[string]*candidate), namedBy: make(map[string]string)}
 	for _, id := range slices.Sorted(maps.Keys(e.noted)) {
 		v := s.add(id)
 		v.whole, v.fresh, v.chosen = true, !e.noted[id].removed, e.noted[id].chosen
@@ -85,17 +85,17 @@ func newSurvey(e *Erasure) *survey {
 	return s
 }
 
-func (s *survey) add(id string) *victim {
+func (s *scan) add(id string) *candidate {
 	v := s.byID[id]
 	if v == nil {
-		v = &victim{id: id}
-		s.byID[id], s.victims = v, append(s.victims, v)
+		v = &candidate{id: id}
+		s.byID[id], s.candidates = v, append(s.candidates, v)
 	}
 	return v
 }
 
 // addRoot returns nil if there is no room for another.
-func (s *survey) addRoot(id string, room int) *victim {
+func (s *scan) addRoot(id string, room int) *candidate {
 	if s.byID[id] == nil {
 		if s.roots >= room {
 			s.full = true
@@ -108,7 +108,7 @@ func (s *survey) addRoot(id string, room int) *victim {
 	return v
 }
 
-func (s *survey) covers(id string) bool {
+func (s *scan) covers(id string) bool {
 	v := s.byID[id]
 	return v != nil && v.whole || s.Target.covers(id)
 }
@@ -116,30 +116,30 @@ func (s *survey) covers(id string) bool {
 // take returns the victims whose events it knows. It looks at the executions again after the inbox, or it would
 // miss one whose first event is handled in between. Those have to wait for the next pass, and so do
 // chosen ids that only the inbox tells of: what others have sent to them may have come before that.
-func (s *survey) take(ctx context.Context) ([]*victim, error) {
+func (s *scan) collect(ctx context.Context) ([]*candidate, error) {
 	if err := s.findStored(ctx); err != nil {
 		return nil, err
 	}
-	known := len(s.victims)
+	known := len(s.candidates)
 	if err := s.scanInbox(ctx, s.addScanned); err != nil {
 		return nil, err
 	}
-	ready := slices.Clone(s.victims)
+	ready := slices.Clone(s.candidates)
 	if err := s.findStored(ctx); err != nil {
 		return nil, err
 	}
-	ready = append(ready[:known], slices.DeleteFunc(ready[known:], func(v *victim) bool { return v.chosen && v.whole })...)
+	ready = append(ready[:known], slices.DeleteFunc(ready[known:], func(v *candidate) bool { return v.chosen && v.whole })...)
 	for some := range slices.Chunk(ready, idsAtOnce) {
 		if err := s.findLasting(ctx, some); err != nil {
 			return nil, err
-		} else if err := s.spareOthers(ctx, some); err != nil {
+		} else if err := s.excludeOtherWork(ctx, some); err != nil {
 			return nil, err
 		}
 	}
 	return ready, s.warnOfReused(ctx)
 }
 
-func (s *survey) addScanned(e event) {
+func (s *scan) addScanned(e event) {
 	s.scanned++
 	v := s.byID[e.ID]
 	switch {
@@ -157,12 +157,12 @@ func (s *survey) addScanned(e event) {
 }
 
 // findStored adds the ids that the target covers, and all descendants that have begun or that a parent names.
-func (s *survey) findStored(ctx context.Context) error {
+func (s *scan) findStored(ctx context.Context) error {
 	if err := s.listCovered(ctx); err != nil {
 		return err
 	}
-	for i := 0; i < len(s.victims); {
-		some := s.victims[i:min(i+idsAtOnce, len(s.victims))]
+	for i := 0; i < len(s.candidates); {
+		some := s.candidates[i:min(i+idsAtOnce, len(s.candidates))]
 		i += len(some)
 		named := len(s.named)
 		if err := s.examine(ctx, some); err != nil {
@@ -179,13 +179,13 @@ func (s *survey) findStored(ctx context.Context) error {
 }
 
 // examine reads the rows of the victims that are new.
-func (s *survey) examine(ctx context.Context, some []*victim) error {
-	some = slices.DeleteFunc(slices.Clone(some), func(v *victim) bool { return v.examined })
+func (s *scan) examine(ctx context.Context, some []*candidate) error {
+	some = slices.DeleteFunc(slices.Clone(some), func(v *candidate) bool { return v.examined })
 	rows, err := s.readRows(ctx, idsOf(some))
 	if err != nil {
 		return err
 	}
-	var parents []*victim
+	var parents []*candidate
 	for _, v := range some {
 		v.row = rows[v.id]
 		v.chosen = v.chosen || v.row != nil && v.row.chosen
@@ -201,7 +201,7 @@ func (s *survey) examine(ctx context.Context, some []*victim) error {
 		v.examined = v.whole
 	}
 	for some := range slices.Chunk(parents, 16) { // states may be large
-		for i, load := range process.LoadAll(ctx, s.Store, some, func(v *victim) string { return v.id }) {
+		for i, load := range process.LoadAll(ctx, s.Store, some, func(v *candidate) string { return v.id }) {
 			var prefix string
 			if x, err := load.Await(ctx); err == nil {
 				prefix = record.PrefixOf(x)
@@ -220,7 +220,7 @@ func (s *survey) examine(ctx context.Context, some []*victim) error {
 // claim adds the children that a parent names. Retention may have removed one, and left its children or its
 // parked events. An id that the application chose may be another's by now, so only those from Spawn count.
 // They have the prefix that the parent passes on. prefix is the stored one, and release 0.12 passed on no other.
-func (s *survey) claim(parent, prefix string, children ...string) {
+func (s *scan) claim(parent, prefix string, children ...string) {
 	for _, id := range children {
 		if s.byID[parent].chosen {
 			s.namedBy[id] = parent
@@ -234,7 +234,7 @@ func (s *survey) claim(parent, prefix string, children ...string) {
 }
 
 // findLasting adds the events that an index finds, and takes those away that are not the erasure's to remove.
-func (s *survey) findLasting(ctx context.Context, some []*victim) error {
+func (s *scan) findLasting(ctx context.Context, some []*candidate) error {
 	var whole []string
 	scanned := make(map[int64]bool)
 	for _, v := range some {
@@ -256,9 +256,9 @@ func (s *survey) findLasting(ctx context.Context, some []*victim) error {
 	return err
 }
 
-func idsOf(victims []*victim) []string {
-	ids := make([]string, len(victims))
-	for i, v := range victims {
+func idsOf(candidates []*candidate) []string {
+	ids := make([]string, len(candidates))
+	for i, v := range candidates {
 		ids[i] = v.id
 	}
 	return ids

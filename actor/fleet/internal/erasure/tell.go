@@ -15,7 +15,7 @@ import (
 
 // tell sends word to the parents and the calling runs that stay, and would wait for a victim in vain. That comes before
 // the removal, so a crash cannot lose it. They ignore it a second time.
-func (s *survey) tell(ctx context.Context, v *victim) error {
+func (s *scan) notifyWaiters(ctx context.Context, v *candidate) error {
 	var children []*store.Execution
 	var sends []store.Send
 	awaited := slices.DeleteFunc(slices.Clone(v.events), func(e event) bool { return !e.called && (e.parent == "" || s.covers(e.parent)) })
@@ -28,8 +28,8 @@ func (s *survey) tell(ctx context.Context, v *victim) error {
 		return err
 	}
 	// The execution is read after the events, since a run notes a call when it takes the call's event.
-	goes := v.goesWhole() || v.occupied
-	if goes && (len(awaited) > 0 || s.isAwaited(v)) {
+	isRemoved := v.isRemovedWhole() || v.occupied
+	if isRemoved && (len(awaited) > 0 || s.isAwaited(v)) {
 		if x, err := s.Store.Load(ctx, v.id).Await(ctx); err == nil {
 			sends = append(sends, replies.LoseCallers(x)...)
 			if !x.Status.Finished() {
@@ -60,13 +60,13 @@ func (s *survey) tell(ctx context.Context, v *victim) error {
 		if _, err := overtime.SubmitAlone(ctx, send); err != nil {
 			return err
 		}
-		s.hasTold = true
+		s.hasNotified = true
 	}
 	return nil
 }
 
 // isAwaited reports whether the stored row of a victim has a caller, or a parent that stays and waits for it.
-func (s *survey) isAwaited(v *victim) bool {
+func (s *scan) isAwaited(v *candidate) bool {
 	r := v.row
 	if r == nil {
 		return false

@@ -25,21 +25,21 @@ import (
 // request by then, and handles it before the end of a child.
 const longestWait = 5 * time.Second
 
-// Patience bounds the waits of one cancellation. Its cutoff is zero if the caller has no deadline.
-type Patience struct{ cutoff time.Time }
+// WaitLimit bounds the waits of one cancellation. Its cutoff is zero if the caller has no deadline.
+type WaitLimit struct{ cutoff time.Time }
 
-// PatienceWithin ends all waits ahead of the context's deadline, so that busy workers do not make the cancellation fail.
-func PatienceWithin(ctx context.Context) Patience {
+// WaitLimitWithin ends all waits ahead of the context's deadline, so that busy workers do not make the cancellation fail.
+func WaitLimitWithin(ctx context.Context) WaitLimit {
 	deadline, hasDeadline := ctx.Deadline()
 	if !hasDeadline {
-		return Patience{}
+		return WaitLimit{}
 	}
 	reserve := min(time.Until(deadline)/2, longestWait)
-	return Patience{cutoff: deadline.Add(-reserve)}
+	return WaitLimit{cutoff: deadline.Add(-reserve)}
 }
 
 // Deadline returns until when to wait for a request that is stored now.
-func (p Patience) Deadline() time.Time {
+func (p WaitLimit) Deadline() time.Time {
 	deadline := time.Now().Add(longestWait)
 	if !p.cutoff.IsZero() && p.cutoff.Before(deadline) {
 		return p.cutoff

@@ -71,7 +71,7 @@ func (o Operator) Resume(ctx context.Context, id string) error {
 		case lifecycle.GoOn:
 			return o.resumeUnfinished(ctx, x)
 		case lifecycle.Hurry:
-			return o.hurry(ctx, target)
+			return o.wakeForNextRun(ctx, target)
 		}
 	}
 	return o.resumeByID(ctx, id)
@@ -84,16 +84,16 @@ func (o Operator) resumeUnfinished(ctx context.Context, x *store.Execution) erro
 		if err := o.reportOldestEnds(ctx, x); err != nil {
 			return err
 		}
-		return o.goOn(ctx, x)
+		return o.replayOrResume(ctx, x)
 	}
-	if err := o.goOn(ctx, x); err != nil {
+	if err := o.replayOrResume(ctx, x); err != nil {
 		return err
 	}
 	return o.reportAllEnds(ctx, x)
 }
 
-// goOn replays the event that has parked the run x, or else resumes it.
-func (o Operator) goOn(ctx context.Context, x *store.Execution) error {
+// replayOrResume replays the event that has parked the run x, or else resumes it.
+func (o Operator) replayOrResume(ctx context.Context, x *store.Execution) error {
 	if replayed, err := o.replayRun(ctx, x); replayed || err != nil {
 		return err
 	}
@@ -116,7 +116,7 @@ func (o Operator) resumeByID(ctx context.Context, id string) error {
 }
 
 // hurry has the event tried now that begins the next run. That run is not stored, since the event may yet come to nothing.
-func (o Operator) hurry(ctx context.Context, target *lifecycle.Target) error {
+func (o Operator) wakeForNextRun(ctx context.Context, target *lifecycle.Target) error {
 	decision, err := o.decideAction(ctx, lifecycle.Resume, target)
 	if decision != lifecycle.ChangeNextRun {
 		return err
@@ -149,14 +149,14 @@ func (o Operator) change(ctx context.Context, id string, in lifecycle.Input) err
 		case lifecycle.ChangeNothing:
 			return store.ErrSkip
 		case lifecycle.TerminateAgain:
-			return o.withdrawAll(ctx, x)
+			return o.cancelAllEvents(ctx, x)
 		case lifecycle.ChangeNextRun:
 			x = record.Restarted(x)
 			record.SetParentFromStart(x, target.NextRun.Value)
 		}
 		s := o.apply(ctx, x, in, target.NextRun.Value)
 		if decision == lifecycle.ChangeNextRun {
-			replacesRecord = !o.keepReplaced(ctx, s, target.Stored)
+			replacesRecord = !o.addReplacedToHistory(ctx, s, target.Stored)
 		}
 		*c = s.Commit
 		return s.Err

@@ -24,7 +24,7 @@ func (o Operator) Replay(ctx context.Context, seqs ...int64) error { return o.re
 // replay is Replay. If refused is not nil, it leaves the events that no handler would get, and notes them there.
 func (o Operator) replay(ctx context.Context, seqs []int64, refused Refusals) error {
 	return o.changeInParts(ctx, seqs, func(ctx context.Context, waiting, parked []store.InboxEntry) error {
-		if err := o.tellOwners(ctx, waiting, func([]int64) record.Wake { return record.Wake{} }); err != nil {
+		if err := o.notifyOwners(ctx, waiting, func([]int64) record.Wake { return record.Wake{} }); err != nil {
 			return err
 		}
 		var kept []int64
@@ -42,13 +42,13 @@ func (o Operator) replay(ctx context.Context, seqs []int64, refused Refusals) er
 	})
 }
 
-// sortOut returns the numbers of the parked events that can be replayed, and the events of runs that are over. Those are bound
+// classifyParked returns the numbers of the parked events that can be replayed, and the events of runs that are over. Those are bound
 // to their executions. refused is as for replay.
-func (o Operator) sortOut(ctx context.Context, parked []store.InboxEntry, refused Refusals) (kept []int64, obsolete []*store.InboxEntry, _ error) {
+func (o Operator) classifyParked(ctx context.Context, parked []store.InboxEntry, refused Refusals) (kept []int64, obsolete []*store.InboxEntry, _ error) {
 	for i, load := range o.loadAll(ctx, parked) {
 		e := &parked[i]
-		over, err := o.overRunOf(ctx, load, e)
-		stored, _ := load.Await(ctx) // overRunOf has judged the error
+		over, err := o.endedRunOf(ctx, load, e)
+		stored, _ := load.Await(ctx) // endedRunOf has judged the error
 		switch tooLate := o.whyTooLate(stored, e); {
 		case err != nil:
 			return nil, nil, err
@@ -67,7 +67,7 @@ func (o Operator) sortOut(ctx context.Context, parked []store.InboxEntry, refuse
 
 // dropObsolete removes the parked events of runs that are over, while their numbers and names still tell. It returns those to replay.
 func (o Operator) dropObsolete(ctx context.Context, parked []store.InboxEntry, refused Refusals) ([]int64, error) {
-	kept, gone, err := o.sortOut(ctx, parked, refused)
+	kept, gone, err := o.classifyParked(ctx, parked, refused)
 	if err != nil || len(gone) == 0 {
 		return kept, err
 	}
@@ -85,8 +85,8 @@ func (o Operator) dropObsolete(ctx context.Context, parked []store.InboxEntry, r
 	return kept, nil
 }
 
-// overRunOf returns the execution of a parked event if the event belongs to a run that is over, and otherwise nil.
-func (o Operator) overRunOf(ctx context.Context, load *actor.Future[*store.Execution], e *store.InboxEntry) (*store.Execution, error) {
+// endedRunOf returns the execution of a parked event if the event belongs to a run that is over, and otherwise nil.
+func (o Operator) endedRunOf(ctx context.Context, load *actor.Future[*store.Execution], e *store.InboxEntry) (*store.Execution, error) {
 	x, err := load.Await(ctx)
 	switch {
 	case errors.Is(err, store.ErrInvalidData), errors.Is(err, store.ErrInvalid):
@@ -142,27 +142,27 @@ func (o Operator) withOwners(ctx context.Context, waiting []store.InboxEntry) (m
 	return hasOwner, nil
 }
 
-// MayGo judges an event by what is stored under its id. x has no version if nothing is.
-type MayGo func(e *store.InboxEntry, x *store.Execution) bool
+// DiscardRule judges an event by what is stored under its id. x has no version if nothing is.
+type DiscardRule func(e *store.InboxEntry, x *store.Execution) bool
 
 // DiscardIf removes those of the events that may go, each only while its execution is as it was judged. An event stays if
 // its execution cannot be read.
-func (o Operator) DiscardIf(ctx context.Context, seqs []int64, mayGo MayGo) error {
+func (o Operator) DiscardIf(ctx context.Context, seqs []int64, mayDiscard DiscardRule) error {
 	return o.retryConflicts(ctx, func() error {
 		return o.inParts(ctx, seqs, func(waiting, parked []store.InboxEntry) (err error) {
-			if waiting, err = o.decide(ctx, waiting, mayGo); err != nil {
+			if waiting, err = o.decide(ctx, waiting, mayDiscard); err != nil {
 				return err
 			}
-			if parked, err = o.decide(ctx, parked, mayGo); err != nil {
+			if parked, err = o.decide(ctx, parked, mayDiscard); err != nil {
 				return err
 			}
-			return o.discard(ctx, waiting, parked, mayGo, nil) // No owner may hear of a drop that can be skipped.
+			return o.discard(ctx, waiting, parked, mayDiscard, nil) // No owner may hear of a drop that can be skipped.
 		})
 	})
 }
 
 // decide returns the events that may go, bound to the executions that have said so.
-func (o Operator) decide(ctx context.Context, events []store.InboxEntry, mayGo MayGo) (going []store.InboxEntry, _ error) {
+func (o Operator) decide(ctx context.Context, events []store.InboxEntry, mayDiscard DiscardRule) (going []store.InboxEntry, _ error) {
 	for i, load := range o.loadAll(ctx, events) {
 		e := &events[i]
 		x, err := load.Await(ctx)
@@ -174,7 +174,7 @@ func (o Operator) decide(ctx context.Context, events []store.InboxEntry, mayGo M
 		case err != nil:
 			return nil, err
 		}
-		if mayGo(e, x) {
+		if mayDiscard(e, x) {
 			going = append(going, *hidden.Of(o.Store.Sync()).DecidedOn(e, x))
 		}
 	}
@@ -183,12 +183,12 @@ func (o Operator) decide(ctx context.Context, events []store.InboxEntry, mayGo M
 
 // discard removes events, and tells all who wait for them. It fails with a conflict if one has stayed for its execution's sake.
 // The owners of the events in hasOwner are told by the drop itself, and all others afterwards.
-func (o Operator) discard(ctx context.Context, waiting, parked []store.InboxEntry, mayGo MayGo, hasOwner map[int64]bool) error {
+func (o Operator) discard(ctx context.Context, waiting, parked []store.InboxEntry, mayDiscard DiscardRule, hasOwner map[int64]bool) error {
 	var all []*store.InboxEntry
 	var answers []store.Reply
 	for _, e := range slices.Concat(waiting, parked) {
 		if record.StartsChild(&e) || record.EndedChild(&e.Event) != "" {
-			err := o.retryConflicts(ctx, func() error { return o.discardForChild(ctx, &e, mayGo) })
+			err := o.retryConflicts(ctx, func() error { return o.discardForChild(ctx, &e, mayDiscard) })
 			if err != nil && !errors.Is(err, store.ErrGone) {
 				return err
 			}
@@ -217,16 +217,16 @@ func (o Operator) discard(ctx context.Context, waiting, parked []store.InboxEntr
 			return err
 		}
 	}
-	needsNoWord := func(e store.InboxEntry) bool { return stayed[e.Seq] || hasOwner[e.Seq] }
-	err := o.tellOfDiscard(ctx, slices.DeleteFunc(waiting, needsNoWord), slices.DeleteFunc(parked, needsNoWord))
+	needsNoWake := func(e store.InboxEntry) bool { return stayed[e.Seq] || hasOwner[e.Seq] }
+	err := o.notifyOfDiscard(ctx, slices.DeleteFunc(waiting, needsNoWake), slices.DeleteFunc(parked, needsNoWake))
 	if err == nil && len(stayed) > 0 {
 		return dropped
 	}
 	return err
 }
 
-// tellOfDiscard wakes the owners of events that are gone.
-func (o Operator) tellOfDiscard(ctx context.Context, waiting, parked []store.InboxEntry) error {
+// notifyOfDiscard wakes the owners of events that are gone.
+func (o Operator) notifyOfDiscard(ctx context.Context, waiting, parked []store.InboxEntry) error {
 	discarded := func(seqs []int64) record.Wake { return record.Wake{Discarded: seqs} }
 	// A placeholder would stay queued for ever, so its owner is woken even if no worker runs now.
 	orphaning := o.ofPlaceholders(ctx, slices.Concat(waiting, parked))
@@ -236,7 +236,7 @@ func (o Operator) tellOfDiscard(ctx context.Context, waiting, parked []store.Inb
 	others := slices.DeleteFunc(waiting, func(e store.InboxEntry) bool {
 		return slices.ContainsFunc(orphaning, func(told store.InboxEntry) bool { return told.Seq == e.Seq })
 	})
-	return o.tellOwners(ctx, others, discarded)
+	return o.notifyOwners(ctx, others, discarded)
 }
 
 func alwaysNeeded(context.Context, string, string) (bool, error) { return true, nil }
@@ -264,7 +264,7 @@ func (o Operator) loadAll(ctx context.Context, events []store.InboxEntry) []*act
 
 // discardForChild removes the start or the end of a child with a commit that keeps the parent from
 // waiting for it. Where none is needed, it leaves the event.
-func (o Operator) discardForChild(ctx context.Context, e *store.InboxEntry, mayGo MayGo) error {
+func (o Operator) discardForChild(ctx context.Context, e *store.InboxEntry, mayDiscard DiscardRule) error {
 	x, err := o.Store.Load(ctx, e.ExecutionID).Await(ctx)
 	switch {
 	case errors.Is(err, store.ErrNotFound):
@@ -276,7 +276,7 @@ func (o Operator) discardForChild(ctx context.Context, e *store.InboxEntry, mayG
 	case x.DefinitionID != e.DefinitionID:
 		return nil
 	}
-	if !mayGo(e, x) {
+	if !mayDiscard(e, x) {
 		return nil
 	}
 	if record.StartsChild(e) {
@@ -364,9 +364,9 @@ func (o Operator) SkipTick(ctx context.Context, e *store.InboxEntry) (*effects.S
 	return s, s.Err
 }
 
-// tellOwners wakes the executions that events are for, with data that follows from the numbers of their
+// notifyOwners wakes the executions that events are for, with data that follows from the numbers of their
 // events.
-func (o Operator) tellOwners(ctx context.Context, events []store.InboxEntry, data func(seqs []int64) record.Wake) error {
+func (o Operator) notifyOwners(ctx context.Context, events []store.InboxEntry, data func(seqs []int64) record.Wake) error {
 	return o.wakeIf(ctx, o.needsWakeOrTurn, events, data)
 }
 

@@ -23,8 +23,8 @@ func (o Operator) kindOf(ctx context.Context, definition string) (cleanup.Kind, 
 	return cleanup.KindOf(ctx, o.Store.Sync(), definition)
 }
 
-// keepReplaced lets a step that stores the next job of an id keep the finished one. stored may be nil.
-func (o Operator) keepReplaced(ctx context.Context, s *effects.Step, stored *store.Execution) (isKept bool) {
+// addReplacedToHistory lets a step that stores the next job of an id keep the finished one. stored may be nil.
+func (o Operator) addReplacedToHistory(ctx context.Context, s *effects.Step, stored *store.Execution) (isKept bool) {
 	if stored == nil || !record.HasEndedAsJob(stored) {
 		return false
 	}
@@ -68,16 +68,16 @@ func (o Operator) terminate(ctx context.Context, s *effects.Step, first *store.I
 		first, err = o.EventsOf(x.DefinitionID, x.ID).Find(ctx, isStart)
 	}
 	s.Check(err)
-	s.Check(o.withdrawAll(ctx, x))
+	s.Check(o.cancelAllEvents(ctx, x))
 	s.Abort(record.Terminated, !record.HasStarted(x))
 	if kind.IsJob && first != nil {
-		o.keepJob(x, kind, first)
+		o.storeJobRecord(x, kind, first)
 	}
 	s.Ended()
 }
 
-// keepJob lets an execution that an operator has ended keep its start.
-func (o Operator) keepJob(x *store.Execution, kind cleanup.Kind, start *store.InboxEntry) {
+// storeJobRecord lets an execution that an operator has ended keep its start.
+func (o Operator) storeJobRecord(x *store.Execution, kind cleanup.Kind, start *store.InboxEntry) {
 	end := lifecycle.EndOfJob(x, start)
 	end.WithoutInput, end.WithKey = kind.Unrecorded, record.IsRetainedIfCancelled(&start.Event, kind.History)
 	record.MarkReusable(x)

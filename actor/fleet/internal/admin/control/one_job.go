@@ -23,17 +23,17 @@ import (
 func (o Operator) RunNow(ctx context.Context, seqs ...int64) error {
 	return o.changeInParts(ctx, seqs, func(ctx context.Context, waiting, _ []store.InboxEntry) error {
 		now := time.Now()
-		var delayed, putOff []store.InboxEntry
+		var delayed, postponed []store.InboxEntry
 		var moved []int64
 		for _, e := range waiting {
 			if e.At.After(now) {
 				delayed = append(delayed, e)
 				moved = append(moved, e.Seq)
 			} else {
-				putOff = append(putOff, e)
+				postponed = append(postponed, e)
 			}
 		}
-		if err := o.tellOwners(ctx, putOff, func([]int64) record.Wake { return record.Wake{} }); err != nil {
+		if err := o.notifyOwners(ctx, postponed, func([]int64) record.Wake { return record.Wake{} }); err != nil {
 			return err
 		}
 		if len(moved) == 0 {
@@ -43,7 +43,7 @@ func (o Operator) RunNow(ctx context.Context, seqs ...int64) error {
 			return err
 		}
 		// An owner reads delayed events ahead, and must not handle them again under their old numbers.
-		return o.tellOwners(ctx, delayed, func(seqs []int64) record.Wake { return record.Wake{Discarded: seqs, Handled: true} })
+		return o.notifyOwners(ctx, delayed, func(seqs []int64) record.Wake { return record.Wake{Discarded: seqs, Handled: true} })
 	})
 }
 
@@ -77,7 +77,7 @@ func (o Operator) CancelJob(ctx context.Context, d Definition, start *store.Inbo
 	if stored != nil && record.IsCancelledEvent(stored, start) {
 		return errNotQueued
 	}
-	if stored != nil && isAnothers(stored, start) {
+	if stored != nil && belongsToOtherWork(stored, start) {
 		return o.Discard(ctx, start.Seq)
 	}
 	x := (&queued.Execution{Stored: stored, First: start}).Next()
@@ -85,8 +85,8 @@ func (o Operator) CancelJob(ctx context.Context, d Definition, start *store.Inbo
 	record.EndSuspension(x)
 	record.Begin(x)
 	s.Abort(record.Cancelled, true)
-	o.keepJob(x, d.Kind, start)
-	o.keepReplaced(ctx, s, stored)
+	o.storeJobRecord(x, d.Kind, start)
+	o.addReplacedToHistory(ctx, s, stored)
 	s.Ended()
 	s.Commit.Take(start)
 	if record.IsCall(&start.Event) {
@@ -98,16 +98,16 @@ func (o Operator) CancelJob(ctx context.Context, d Definition, start *store.Inbo
 	return o.commitStep(ctx, s)
 }
 
-// EndUnbegun terminates all that waits at the id of a start, which need not be a job's. stored is what the id had when nothing had
+// TerminateUnstarted terminates all that waits at the id of a start, which need not be a job's. stored is what the id had when nothing had
 // begun there, or nil. If that has changed, the error is a conflict.
-func (o Operator) EndUnbegun(ctx context.Context, stored *store.Execution, start *store.InboxEntry) error {
+func (o Operator) TerminateUnstarted(ctx context.Context, stored *store.Execution, start *store.InboxEntry) error {
 	s := o.apply(ctx, (&queued.Execution{Stored: stored, First: start}).Next(), lifecycle.Terminate, start)
-	o.keepReplaced(ctx, s, stored)
+	o.addReplacedToHistory(ctx, s, stored)
 	return o.commitStep(ctx, s)
 }
 
-// isAnothers reports whether the execution at the id of a start stands for other work, which the end of that job must not end.
-func isAnothers(x *store.Execution, start *store.InboxEntry) bool {
+// belongsToOtherWork reports whether the execution at the id of a start stands for other work, which the end of that job must not end.
+func belongsToOtherWork(x *store.Execution, start *store.InboxEntry) bool {
 	isHaltedByOther := record.PhaseOf(x) == record.Halted && !record.IsHaltedBy(x, start)
 	return !lifecycle.MayHoldWorkOf(start.DefinitionID, x) || isHaltedByOther || record.StartsOtherJob(x, start)
 }

@@ -56,7 +56,7 @@ func (o Operator) Delete(ctx context.Context, it store.Summary, onlyOver bool) e
 	}
 	var wakes []store.Send
 	if err == nil {
-		isRemembered, err := o.mayBeRemembered(ctx, x)
+		isRemembered, err := o.mayBeInMemory(ctx, x)
 		if err != nil {
 			return err
 		}
@@ -77,7 +77,7 @@ func (o Operator) Delete(ctx context.Context, it store.Summary, onlyOver bool) e
 	if err == nil {
 		end = append(end, replies.LoseCallers(x)...)
 		_, err = o.EventsOf(x.DefinitionID, x.ID).Find(ctx, func(e *store.InboxEntry) bool {
-			end = append(end, o.wordOfDeletion(ctx, x, e)...)
+			end = append(end, o.deletionNotices(ctx, x, e)...)
 			return false
 		})
 	}
@@ -97,9 +97,9 @@ func (o Operator) Delete(ctx context.Context, it store.Summary, onlyOver bool) e
 	return nil
 }
 
-// wordOfDeletion returns the events for those who wait for e, which is deleted with x: a run that has called, or a
+// deletionNotices returns the events for those who wait for e, which is deleted with x: a run that has called, or a
 // parent that has chosen the id for another child.
-func (o Operator) wordOfDeletion(ctx context.Context, x *store.Execution, e *store.InboxEntry) []store.Send {
+func (o Operator) deletionNotices(ctx context.Context, x *store.Execution, e *store.InboxEntry) []store.Send {
 	if !record.ClaimsID(x, e) {
 		return replies.LoseCall(&e.Event)
 	}
@@ -108,8 +108,8 @@ func (o Operator) wordOfDeletion(ctx context.Context, x *store.Execution, e *sto
 	return s.Commit.Sends
 }
 
-// mayBeRemembered reports whether a worker may have the state or the events of an execution in memory.
-func (o Operator) mayBeRemembered(ctx context.Context, x *store.Execution) (bool, error) {
+// mayBeInMemory reports whether a worker may have the state or the events of an execution in memory.
+func (o Operator) mayBeInMemory(ctx context.Context, x *store.Execution) (bool, error) {
 	if runs, err := o.HasWorkers(ctx, x.DefinitionID); !runs || !x.Status.Finished() {
 		return runs, err
 	}

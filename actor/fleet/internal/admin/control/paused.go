@@ -106,10 +106,10 @@ func (o Operator) carryOutCancel(ctx context.Context, events lookup.Events, kind
 	s := effects.New(ctx, o.Store.Sync(), x)
 	record.Begin(x)
 	s.Abort(record.Cancelled, true)
-	o.keepJob(x, kind, start)
-	o.keepReplaced(ctx, s, stored)
+	o.storeJobRecord(x, kind, start)
+	o.addReplacedToHistory(ctx, s, stored)
 	s.Ended()
-	s.Check(o.WithdrawBefore(ctx, x, request))
+	s.Check(o.CancelEventsBefore(ctx, x, request))
 	s.WakeAfterCancel(request.Seq)
 	s.Commit.Take(request)
 	if err := o.commitStep(ctx, s); err != nil {

@@ -37,7 +37,7 @@ func (o Operator) ChangeQueued(ctx context.Context, q *queued.Execution, in life
 		return o.Terminate(ctx, x.ID)
 	}
 	s := o.apply(ctx, q.Next(), in, q.First)
-	isKept := o.keepReplaced(ctx, s, q.Stored)
+	isKept := o.addReplacedToHistory(ctx, s, q.Stored)
 	err := o.commitStep(ctx, s)
 	if err == nil && q.Stored != nil && !isKept {
 		o.reportReplaced(q.Stored.ID, in)
@@ -87,7 +87,7 @@ func (o Operator) DeleteQueued(ctx context.Context, listed store.Summary, q *que
 	others := slices.DeleteFunc(slices.Clone(seqs), func(seq int64) bool { return seq == q.First.Seq })
 	s.Check(o.inParts(ctx, others, func(waiting, parked []store.InboxEntry) error {
 		for _, e := range slices.Concat(waiting, parked) {
-			s.Commit.Sends = append(s.Commit.Sends, o.wordOfDeletion(ctx, x, &e)...)
+			s.Commit.Sends = append(s.Commit.Sends, o.deletionNotices(ctx, x, &e)...)
 		}
 		return nil
 	}))
@@ -122,7 +122,7 @@ func (o Operator) DeleteQueued(ctx context.Context, listed store.Summary, q *que
 		for i, seq := range seqs {
 			events[i] = store.InboxEntry{Seq: seq, Send: store.Send{DefinitionID: x.DefinitionID, ExecutionID: x.ID}}
 		}
-		err = o.tellOwners(ctx, events, func([]int64) record.Wake { return allGone })
+		err = o.notifyOwners(ctx, events, func([]int64) record.Wake { return allGone })
 	}
 	if err != nil {
 		// Not wrapped: it must not read as "nothing has happened".

@@ -64,7 +64,7 @@ func (o Operator) RefusalsOfReplay(ctx context.Context, seqs []int64) (Refusals,
 		if err != nil {
 			return nil, err
 		}
-		_, obsolete, err := o.sortOut(ctx, parked, refused)
+		_, obsolete, err := o.classifyParked(ctx, parked, refused)
 		if err != nil {
 			return nil, err
 		}

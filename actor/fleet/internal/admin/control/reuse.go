@@ -71,8 +71,8 @@ func (o Operator) judgeLeftover(ctx context.Context, rule func(*lifecycle.Leftov
 	return holds, nil
 }
 
-// withdrawAll keeps the events that wait from restarting an execution that is terminated.
-func (o Operator) withdrawAll(ctx context.Context, x *store.Execution) error {
+// cancelAllEvents keeps the events that wait from restarting an execution that is terminated.
+func (o Operator) cancelAllEvents(ctx context.Context, x *store.Execution) error {
 	if !lifecycle.TerminationCancelsEvents(x) {
 		return nil
 	}
@@ -80,25 +80,25 @@ func (o Operator) withdrawAll(ctx context.Context, x *store.Execution) error {
 	if err != nil {
 		return err
 	}
-	err = o.withdraw(ctx, x, last)
+	err = o.cancelEventsUpTo(ctx, x, last)
 	record.SetCancelSnapshot(x, snapshot)
 	return err
 }
 
-// WithdrawBefore cancels the events that were accepted before a request to cancel.
-func (o Operator) WithdrawBefore(ctx context.Context, x *store.Execution, request *store.InboxEntry) error {
+// CancelEventsBefore cancels the events that were accepted before a request to cancel.
+func (o Operator) CancelEventsBefore(ctx context.Context, x *store.Execution, request *store.InboxEntry) error {
 	snapshot, err := o.SnapshotOf(ctx, request)
 	if err != nil {
 		return err
 	}
-	err = o.withdraw(ctx, x, request.Seq)
+	err = o.cancelEventsUpTo(ctx, x, request.Seq)
 	record.SetCancelSnapshot(x, snapshot)
 	return err
 }
 
 // withdraw cancels the events up to a number for good. A replay gives an event a higher one, so those
 // that are parked or were replayed are named. Where they are too many, [Operator.Replay] spares the rest.
-func (o Operator) withdraw(ctx context.Context, x *store.Execution, upTo int64) error {
+func (o Operator) cancelEventsUpTo(ctx context.Context, x *store.Execution, upTo int64) error {
 	const maxNamed = 1000
 	var ids []string
 	_, err := o.EventsOf(x.DefinitionID, x.ID).FindLasting(ctx, func(e *store.InboxEntry) bool {

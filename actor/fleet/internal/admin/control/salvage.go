@@ -67,7 +67,7 @@ func (o Operator) EndUnreadable(ctx context.Context, id, outcome string, lastSeq
 	}
 	s := effects.New(ctx, o.Store.Sync(), x)
 	s.End(store.StatusCancelled, outcome, fault.Text(broken))
-	s.Check(o.withdraw(ctx, x, lastSeq))
+	s.Check(o.cancelEventsUpTo(ctx, x, lastSeq))
 	s.TellParent()
 	for _, c := range children {
 		s.SendUrgent(c.DefinitionID, c.ID, record.CancelKind)

@@ -22,7 +22,7 @@ func (w *work) planCancellations(ctx context.Context, plans []*plan) error {
 	for _, p := range plans {
 		w.leaveOut(p, p.refusalIfJustCancelled)
 		// No handler would ever get these.
-		w.addOnStarts(p, discard, those(p.Selected, p.isForeign))
+		w.addOnStarts(p, discard, filterJobs(p.Selected, p.isForeign))
 		p.Selected = slices.DeleteFunc(p.Selected, p.isForeign)
 		if len(p.Selected) == 0 {
 			continue
@@ -68,7 +68,7 @@ func (p *plan) countRerunnable(d control.Definition) int {
 		return 0
 	}
 	recordsPerID := max(1, d.History)
-	return min(len(those(p.Selected, isIndependent)), recordsPerID)
+	return min(len(filterJobs(p.Selected, isIndependent)), recordsPerID)
 }
 
 func (w *work) refusalOfCancellation(job joblist.Row) string {
@@ -101,16 +101,16 @@ func (w *work) planCancellation(p *plan, d control.Definition) {
 	// The end of a job is stored in its id's execution. That would make a job which runs there lose its own end, and lift a suspension.
 	othersMayRun := slices.ContainsFunc(p.Others, mayRun) && !isHalted && !slices.ContainsFunc(p.Selected, holdsUpOthers)
 	othersAreHeld := !hasAll && p.stored != nil && record.PhaseOf(p.stored) == record.Suspended
-	isUnbegun := p.stored == nil || record.PhaseOf(p.stored) == record.Reusable
+	isUnstarted := p.stored == nil || record.PhaseOf(p.stored) == record.Reusable
 	switch {
-	case hasAll && !d.IsJob && !d.HasWorkers && isUnbegun: // nobody would hear a request
-		p.add(func(ctx context.Context) error { return w.endUnbegun(ctx, p) }, p.Selected...)
+	case hasAll && !d.IsJob && !d.HasWorkers && isUnstarted: // nobody would hear a request
+		p.add(func(ctx context.Context) error { return w.terminateUnstarted(ctx, p) }, p.Selected...)
 	case hasAll && (!d.IsJob || slices.ContainsFunc(p.Selected, mayRun)):
 		p.add(func(ctx context.Context) error { return w.askToEnd(ctx, d, p) }, p.Selected...)
 	case d.IsJob && !othersMayRun && !othersAreHeld:
 		// The job that holds up the others goes last, or those would begin meanwhile.
 		rest := slices.DeleteFunc(slices.Clone(p.Selected), holdsUpOthers)
-		for _, job := range append(rest, those(p.Selected, holdsUpOthers)...) {
+		for _, job := range append(rest, filterJobs(p.Selected, holdsUpOthers)...) {
 			p.add(func(ctx context.Context) error { return w.endAtOnce(ctx, d, job) }, job)
 		}
 	case d.IsJob && d.History <= 1: // the other job would replace their records anyway
@@ -173,10 +173,10 @@ func (w *work) endAtOnce(ctx context.Context, d control.Definition, job joblist.
 	return w.Mender.CancelJob(ctx, d, start)
 }
 
-func (w *work) endUnbegun(ctx context.Context, p *plan) error {
+func (w *work) terminateUnstarted(ctx context.Context, p *plan) error {
 	start, err := w.readStart(ctx, p.Selected[0])
 	if err != nil {
 		return err
 	}
-	return w.Mender.EndUnbegun(ctx, p.stored, start)
+	return w.Mender.TerminateUnstarted(ctx, p.stored, start)
 }

@@ -26,7 +26,7 @@ var errUndelivered = errors.New("an undelivered event is at its id; deal with th
 func (w *work) planDeletions(ctx context.Context, plans []*plan) error {
 	var waiters []string
 	for _, p := range plans {
-		for _, job := range those(p.Selected, isStart) {
+		for _, job := range filterJobs(p.Selected, isStart) {
 			waiters = append(waiters, job.Waiters...)
 		}
 	}
@@ -134,7 +134,7 @@ func (w *work) planDeletion(p *plan) {
 		}
 		return w.refusalOfUncounted(job)
 	})
-	starts := those(p.Selected, isStart)
+	starts := filterJobs(p.Selected, isStart)
 	if len(starts) > 0 && p.hasAllOfItsID() {
 		p.add(func(ctx context.Context) error { return w.deleteQueued(ctx, p.stored, starts) }, p.Selected...)
 		return
@@ -146,7 +146,7 @@ func (w *work) planDeletion(p *plan) {
 		return
 	}
 	history := tables.History{Store: w.Mender.Store.Sync()}
-	for _, job := range those(p.Selected, isEarlier) {
+	for _, job := range filterJobs(p.Selected, isEarlier) {
 		p.add(func(ctx context.Context) error {
 			return overtime.Write(ctx, func() error {
 				return history.Delete(ctx, job.ID, job.State == jobrows.Failed, job.Rank, job.FinishedAt)

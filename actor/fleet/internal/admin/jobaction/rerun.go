@@ -60,7 +60,7 @@ func (w *work) notePendingCancellations(ctx context.Context) error {
 		return err
 	}
 	var unfinished []string
-	for _, job := range those(page.Rows, isIndependent) {
+	for _, job := range filterJobs(page.Rows, isIndependent) {
 		unfinished = append(unfinished, job.ID)
 	}
 	requests, err := tables.Inbox{Store: w.Mender.Store.Sync()}.CancelsAt(ctx, unfinished)

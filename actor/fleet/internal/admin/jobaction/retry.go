@@ -121,7 +121,7 @@ func (w *work) refusalOfRetry(p *plan, job joblist.Row) string {
 
 // planFailedJobs runs those of an id again in the order in which they were sent.
 func (w *work) planFailedJobs(ctx context.Context, retrier *mending.Retrier, p *plan) error {
-	failed := those(p.Selected, func(job joblist.Row) bool { return job.State == jobrows.Failed && !job.IsRun })
+	failed := filterJobs(p.Selected, func(job joblist.Row) bool { return job.State == jobrows.Failed && !job.IsRun })
 	if len(failed) == 0 {
 		return nil
 	}
@@ -156,7 +156,7 @@ func (w *work) planRuns(ctx context.Context, retrier *mending.Retrier, plans []*
 		return err
 	}
 	for i, p := range plans {
-		if err := w.addMend(p, those(p.Selected, isRun)[0], mends[i]); err != nil {
+		if err := w.addMend(p, filterJobs(p.Selected, isRun)[0], mends[i]); err != nil {
 			return err
 		}
 	}

@@ -9,7 +9,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/admin/joblist"
 )
 
-// Roster names the jobs that a preview has counted, so that a confirmation covers no others. Times alone cannot do that: a job
+// PreviewedJobs names the jobs that a preview has counted, so that a confirmation covers no others. Times alone cannot do that: a job
 // may enter the list by changing its state, and a run does not know when it was enqueued.
 //
 // It is a sorted list with one number for each job. From the top, a number has a hash of the id, the low bits of the time at
@@ -17,7 +17,7 @@ import (
 //
 // A cancellation has a hash of the start event in place of that time. A run remembers this event, which tells it apart from
 // the next run of a reused id. The other verbs need the time, because a finished job has no start event any more.
-type Roster []uint64
+type PreviewedJobs []uint64
 
 const (
 	idBits   = 40
@@ -26,11 +26,11 @@ const (
 )
 
 func entryOf(v Verb, job joblist.Row) uint64 {
-	mark := uint64(job.SentAt.UnixMilli())
+	identity := uint64(job.SentAt.UnixMilli())
 	if v == Cancel && !job.IsRun {
-		mark = hashOf(job.StartID)
+		identity = hashOf(job.StartID)
 	}
-	entry := (hashOf(job.ID)>>(64-idBits)<<timeBits | mark%(1<<timeBits)) << 1
+	entry := (hashOf(job.ID)>>(64-idBits)<<timeBits | identity%(1<<timeBits)) << 1
 	if !job.IsRun {
 		entry |= notBegun
 	}
@@ -43,7 +43,7 @@ func hashOf(text string) uint64 {
 }
 
 // Has reports whether the preview of a verb has counted a job.
-func (r Roster) Has(v Verb, job joblist.Row) bool {
+func (r PreviewedJobs) Has(v Verb, job joblist.Row) bool {
 	entry := entryOf(v, job)
 	if _, found := slices.BinarySearch(r, entry); found || !job.IsRun {
 		return found
@@ -57,10 +57,10 @@ func (r Roster) Has(v Verb, job joblist.Row) bool {
 }
 
 // HasID reports whether a job was counted at an id.
-func (r Roster) HasID(id string) bool { return len(r.at(id)) > 0 }
+func (r PreviewedJobs) HasID(id string) bool { return len(r.at(id)) > 0 }
 
 // at returns the entries of an id.
-func (r Roster) at(id string) Roster {
+func (r PreviewedJobs) at(id string) PreviewedJobs {
 	const perID = 1 << (timeBits + 1)
 	first := (hashOf(id) >> (64 - idBits)) * perID
 	from, _ := slices.BinarySearch(r, first)
@@ -69,7 +69,7 @@ func (r Roster) at(id string) Roster {
 }
 
 // String encodes the roster for a form, in about eight characters per job.
-func (r Roster) String() string {
+func (r PreviewedJobs) String() string {
 	var gaps []byte
 	var last uint64
 	for _, entry := range r {
@@ -79,13 +79,13 @@ func (r Roster) String() string {
 	return base64.RawURLEncoding.EncodeToString(gaps)
 }
 
-// ParseRoster decodes the result of [Roster.String].
-func ParseRoster(text string) (_ Roster, ok bool) {
+// ParsePreviewedJobs decodes the result of [PreviewedJobs.String].
+func ParsePreviewedJobs(text string) (_ PreviewedJobs, ok bool) {
 	gaps, err := base64.RawURLEncoding.DecodeString(text)
 	if err != nil {
 		return nil, false
 	}
-	r := Roster{}
+	r := PreviewedJobs{}
 	for last := uint64(0); len(gaps) > 0; {
 		gap, size := binary.Uvarint(gaps)
 		if size <= 0 || last+gap < last {

@@ -37,7 +37,7 @@ func (w *work) carryOut(ctx context.Context, plans []*plan) error {
 			w.nextRound = time.Now().Add(time.Duration(float64(jobs) / w.Rate * float64(time.Second)))
 		}
 		w.announce(round)
-		err := w.count(round, w.take(ctx, round))
+		err := w.count(round, w.runSteps(ctx, round))
 		w.reportProgress()
 		if err != nil {
 			return err
@@ -71,7 +71,7 @@ func (w *work) announce(round []step) {
 }
 
 // take returns the outcome of each step. Each is a change in the sense of package overtime, and so is each operation on starts.
-func (w *work) take(ctx context.Context, round []step) []error {
+func (w *work) runSteps(ctx context.Context, round []step) []error {
 	outcomes := make([]error, len(round))
 	var seqs [operations][]int64
 	var running sync.WaitGroup

@@ -70,15 +70,15 @@ func TestShortNumberDoesNotMatchAGeneratedID(t *testing.T) {
 	})
 }
 
-func FuzzParseRoster(f *testing.F) {
-	for _, text := range []string{"", "gA", "*", jobaction.Roster{1, 1, 1 << 55}.String(), jobaction.Roster{2, 1}.String()} {
+func FuzzParsePreviewedJobs(f *testing.F) {
+	for _, text := range []string{"", "gA", "*", jobaction.PreviewedJobs{1, 1, 1 << 55}.String(), jobaction.PreviewedJobs{2, 1}.String()} {
 		f.Add(text)
 	}
 	f.Fuzz(func(t *testing.T, text string) {
-		roster, ok := jobaction.ParseRoster(text)
-		again, _ := jobaction.ParseRoster(roster.String())
-		if ok != (roster != nil) || !slices.IsSorted(roster) || !slices.Equal(roster, again) {
-			t.Errorf("%q is parsed as %v, %v, and then as %v", text, roster, ok, again)
+		previewed, ok := jobaction.ParsePreviewedJobs(text)
+		again, _ := jobaction.ParsePreviewedJobs(previewed.String())
+		if ok != (previewed != nil) || !slices.IsSorted(previewed) || !slices.Equal(previewed, again) {
+			t.Errorf("%q is parsed as %v, %v, and then as %v", text, previewed, ok, again)
 		}
 	})
 }

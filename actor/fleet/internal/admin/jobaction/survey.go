@@ -15,7 +15,7 @@ import (
 // a state that the verb cannot reach.
 func (a Action) Survey(ctx context.Context, ids []string) (Outcome, error) {
 	w, known := a.newWork(), make(definitions)
-	w.outcome.Counted = Roster{}
+	w.outcome.Counted = PreviewedJobs{}
 	err := w.eachBatchAtAll(ctx, ids, func(ctx context.Context, groups []joblist.Group) error {
 		var plans []*plan
 		for _, g := range groups {
@@ -46,7 +46,7 @@ func (a Action) Obsolete(ctx context.Context, ids []string) (map[int64]bool, err
 		w.ancestors.EndBatch()
 		for _, g := range groups {
 			newestSuccess := (&plan{Group: g}).newestSuccess()
-			for _, job := range those(g.Selected, isStart) {
+			for _, job := range filterJobs(g.Selected, isStart) {
 				why, err := w.whyObsolete(ctx, job, newestSuccess)
 				if err != nil {
 					return err
@@ -60,7 +60,7 @@ func (a Action) Obsolete(ctx context.Context, ids []string) (map[int64]bool, err
 }
 
 // Uncounted returns those of some ids that now have a job which their [Action.Survey] has not counted.
-func (a Action) Uncounted(ctx context.Context, ids []string, counted Roster) (map[string]bool, error) {
+func (a Action) Uncounted(ctx context.Context, ids []string, counted PreviewedJobs) (map[string]bool, error) {
 	uncounted := make(map[string]bool)
 	err := a.newWork().eachBatchAtAll(ctx, ids, func(_ context.Context, groups []joblist.Group) error {
 		for _, g := range groups {

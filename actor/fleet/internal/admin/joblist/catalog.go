@@ -114,11 +114,11 @@ func (c Counts) All() (sum store.Count) {
 	return sum
 }
 
-// Census has the counts of each definition that has jobs or runs.
-type Census map[string]Counts
+// CountsByDefinition has the counts of each definition that has jobs or runs.
+type CountsByDefinition map[string]Counts
 
 // Sum returns those of all definitions together.
-func (c Census) Sum() Counts {
+func (c CountsByDefinition) Sum() Counts {
 	sum := make(Counts)
 	for _, counts := range c {
 		for state, n := range counts {
@@ -129,18 +129,18 @@ func (c Census) Sum() Counts {
 }
 
 // Count counts the rows of one definition, or of all if that is "". For each definition and state it stops at about a thousand.
-func Count(ctx context.Context, s *store.Store, definition string) (Census, error) {
+func Count(ctx context.Context, s *store.Store, definition string) (CountsByDefinition, error) {
 	if err := (Query{Definition: definition}).Check(); err != nil {
 		return nil, err
 	}
-	census, err := count(ctx, tables.Jobs{Store: s}, definition, jobrows.MostCounted)
+	byDefinition, err := count(ctx, tables.Jobs{Store: s}, definition, jobrows.MostCounted)
 	if err != nil {
 		return nil, fmt.Errorf("count jobs: %w", err)
 	}
-	return census, nil
+	return byDefinition, nil
 }
 
-func count(ctx context.Context, t tables.Jobs, definition string, most int) (Census, error) {
+func count(ctx context.Context, t tables.Jobs, definition string, most int) (CountsByDefinition, error) {
 	c, err := readCatalog(ctx, t, definition)
 	if err != nil {
 		return nil, err
@@ -157,7 +157,7 @@ func count(ctx context.Context, t tables.Jobs, definition string, most int) (Cen
 	for _, name := range runs {
 		retrying[name]++
 	}
-	census := make(Census)
+	byDefinition := make(CountsByDefinition)
 	served := standing.Served{Store: t.Store}
 	for name, byState := range counted {
 		counts := make(Counts)
@@ -178,7 +178,7 @@ func count(ctx context.Context, t tables.Jobs, definition string, most int) (Cen
 				delete(counts, jobrows.Running)
 			}
 		}
-		census[name] = counts
+		byDefinition[name] = counts
 	}
-	return census, nil
+	return byDefinition, nil
 }

@@ -24,31 +24,31 @@ const exactTimeout = 30 * time.Second
 
 // ExactCounts remembers the last exact count. Its zero value is ready for use, also by several goroutines.
 type ExactCounts struct {
-	mu         sync.Mutex
-	census     Census
-	at, next   time.Time
-	isCounting bool
+	mu           sync.Mutex
+	byDefinition CountsByDefinition
+	at, next     time.Time
+	isCounting   bool
 }
 
 // Refine returns the result of [Count] with exact numbers where that has stopped, and how old those are. Where the exact count
 // has failed, a number stays the lower bound that it says it is. So the census can be shown beside an error.
-func (e *ExactCounts) Refine(ctx context.Context, s *store.Store, quick Census) (_ Census, age time.Duration, err error) {
+func (e *ExactCounts) Refine(ctx context.Context, s *store.Store, quick CountsByDefinition) (_ CountsByDefinition, age time.Duration, err error) {
 	if !quick.Sum().All().More {
 		return quick, 0, nil
 	}
-	if e.takeTurn() {
+	if e.claimRecount() {
 		err = e.recount(ctx, s)
 	}
 	e.mu.Lock()
 	defer e.mu.Unlock()
-	if e.census == nil {
+	if e.byDefinition == nil {
 		return quick, 0, err
 	}
-	refined := make(Census)
+	refined := make(CountsByDefinition)
 	for name, counts := range quick {
 		refined[name] = maps.Clone(counts)
 		for state, n := range counts {
-			refined[name][state] = Closer(n, e.census[name][state])
+			refined[name][state] = Closer(n, e.byDefinition[name][state])
 		}
 	}
 	return refined, time.Since(e.at), err
@@ -62,8 +62,8 @@ func Closer(quick, further store.Count) store.Count {
 	return quick
 }
 
-// takeTurn reports whether the caller has to count. Others go on with the last result meanwhile.
-func (e *ExactCounts) takeTurn() bool {
+// claimRecount reports whether the caller has to count. Others go on with the last result meanwhile.
+func (e *ExactCounts) claimRecount() bool {
 	e.mu.Lock()
 	defer e.mu.Unlock()
 	if e.isCounting || time.Now().Before(e.next) {
@@ -77,11 +77,11 @@ func (e *ExactCounts) recount(ctx context.Context, s *store.Store) error {
 	ctx, cancel := context.WithTimeout(ctx, exactTimeout)
 	defer cancel()
 	began := time.Now()
-	census, err := count(ctx, tables.Jobs{Store: s}, "", jobrows.MostCountedExactly)
+	byDefinition, err := count(ctx, tables.Jobs{Store: s}, "", jobrows.MostCountedExactly)
 
 	e.mu.Lock()
 	defer e.mu.Unlock()
-	e.census = census
+	e.byDefinition = byDefinition
 	e.at = time.Now()
 	e.next = began.Add(RestAfter(time.Since(began)))
 	e.isCounting = false

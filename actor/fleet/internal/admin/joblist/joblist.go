@@ -105,8 +105,8 @@ func Read(ctx context.Context, s *store.Store, q Query) (Page, error) {
 	return page, nil
 }
 
-// ReadOn is [Read] that goes on where that stops, until its page is full.
-func ReadOn(ctx context.Context, s *store.Store, q Query) (Page, error) {
+// ReadFullPage is [Read] that goes on where that stops, until its page is full.
+func ReadFullPage(ctx context.Context, s *store.Store, q Query) (Page, error) {
 	var rows []Row
 	for q.Limit = cmp.Or(q.Limit, defaultLimit); ; {
 		page, err := Read(ctx, s, q)

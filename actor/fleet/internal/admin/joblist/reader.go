@@ -134,14 +134,14 @@ func (r *reader) findByIndex(ctx context.Context) (all tables.JobKeys, isAll boo
 		}
 		return all, true, err
 	}
-	type look struct {
+	type indexQuery struct {
 		prefix     string
 		label      store.Label
 		isRequired bool
 	}
-	looks := []look{{prefix: r.filter.Prefix, isRequired: true}}
+	queries := []indexQuery{{prefix: r.filter.Prefix, isRequired: true}}
 	for _, label := range r.filter.Labels {
-		looks = append(looks, look{label: label, isRequired: true})
+		queries = append(queries, indexQuery{label: label, isRequired: true})
 	}
 	const mostTerms = 4
 	texts := []string{r.filter.Search}
@@ -149,12 +149,12 @@ func (r *reader) findByIndex(ctx context.Context) (all tables.JobKeys, isAll boo
 		texts = append(texts, t.indexed())
 	}
 	for _, text := range slices.Compact(texts) {
-		looks = append(looks, look{prefix: text})
+		queries = append(queries, indexQuery{prefix: text})
 		if name, value, isLabel := strings.Cut(text, "="); isLabel {
-			looks = append(looks, look{label: store.Label{Name: name, Value: value}})
+			queries = append(queries, indexQuery{label: store.Label{Name: name, Value: value}})
 		}
 	}
-	for _, l := range looks {
+	for _, l := range queries {
 		var hits tables.JobKeys
 		var err error
 		switch {

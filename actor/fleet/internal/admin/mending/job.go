@@ -18,16 +18,16 @@ func MendSparingFailedJobs(m Mender, ctx context.Context, s *Subject) Plan {
 		return p
 	}
 	p = Plan{Err: refusal{s.ID, "mended", "it has ended"}}
-	if earlier := m.beginning(s.x, s.stuckEvents()); len(earlier) > 0 {
+	if earlier := m.beginningEvents(s.x, s.stuckEvents()); len(earlier) > 0 {
 		p = replay(earlier)
 	}
 	p.HasFailedJob = true
 	return p
 }
 
-// runAgainBeside is runAgain that also replays the earlier jobs that are parked at the id. They follow the commit, since
+// runAgainAndReplay is runAgain that also replays the earlier jobs that are parked at the id. They follow the commit, since
 // the end of any of them would make the failed job an earlier one.
-func (m Mender) runAgainBeside(s *Subject, job record.Job, earlier []*store.InboxEntry) Plan {
+func (m Mender) runAgainAndReplay(s *Subject, job record.Job, earlier []*store.InboxEntry) Plan {
 	p := m.runAgain(s, job)
 	switch {
 	case len(earlier) == 0:
@@ -60,13 +60,13 @@ func (m Mender) runAgain(s *Subject, job record.Job) Plan {
 // requeue makes the failed job of a subject queued and sends its start once more. That is one commit, so of two operators only
 // one succeeds.
 func (m Mender) requeue(s *Subject, start store.Send) Plan {
-	p := Plan{Trouble: failed, Cause: s.x.Error, HasFailedJob: true}
-	p.do = func(ctx context.Context) error { return m.Commit(ctx, requeueing(s.x, start)) }
+	p := Plan{Condition: failed, Cause: s.x.Error, HasFailedJob: true}
+	p.do = func(ctx context.Context) error { return m.Commit(ctx, requeueCommit(s.x, start)) }
 	return p
 }
 
 // requeueing returns that commit.
-func requeueing(x *store.Execution, start store.Send) *store.Commit {
+func requeueCommit(x *store.Execution, start store.Send) *store.Commit {
 	send := dueNow(start)
 	c := &store.Commit{Execution: record.Requeued(x), Sends: []store.Send{send}}
 	record.SetParentFromStart(c.Execution, &store.InboxEntry{Send: send})

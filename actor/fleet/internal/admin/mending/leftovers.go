@@ -20,26 +20,26 @@ import (
 // Their children at generated ids go with them, since no erasure would find those any more.
 
 // offspring is a child or a call.
-type offspring struct {
+type startedWork struct {
 	id string
 	// mark is that of a child at a chosen id, and call the id of a call. A child at a generated id has neither.
-	mark, call string
-	// losesMaker tells that the restart deletes the execution that has begun it.
-	losesMaker bool
+	token, call string
+	// losesStarter tells that the restart deletes the execution that has begun it.
+	losesStarter bool
 }
 
 // isOwn reports whether x is what its maker has begun, and nobody else's.
-func (o offspring) isOwn(x *store.Execution, maker string) bool {
+func (o startedWork) isOwn(x *store.Execution, starter string) bool {
 	if o.call != "" {
 		return record.ServesOnly(x, o.call)
 	}
-	return x.ParentID == maker && record.HasChildToken(x, o.mark)
+	return x.ParentID == starter && record.HasChildToken(x, o.token)
 }
 
-// hasToGo reports whether x would be in the way of a second try that chooses the same id, or would be left without a parent.
-func (o offspring) hasToGo(x *store.Execution) bool {
-	if o.mark == "" && o.call == "" {
-		return o.losesMaker
+// mustBeDeleted reports whether x would be in the way of a second try that chooses the same id, or would be left without a parent.
+func (o startedWork) mustBeDeleted(x *store.Execution) bool {
+	if o.token == "" && o.call == "" {
+		return o.losesStarter
 	}
 	return !record.IsReusable(x)
 }
@@ -59,7 +59,7 @@ type leftovers struct {
 // findLeftovers goes through all that descends from a failed try.
 func (m Mender) findLeftovers(ctx context.Context, x *store.Execution, run *Run) (*leftovers, error) {
 	l := &leftovers{Mender: m, seen: map[string]bool{x.ID: true}}
-	all, err := l.offspringOf(ctx, x, run)
+	all, err := l.workStartedBy(ctx, x, run)
 	if err != nil {
 		return nil, err
 	}
@@ -68,43 +68,43 @@ func (m Mender) findLeftovers(ctx context.Context, x *store.Execution, run *Run)
 	for _, e := range run.Entries {
 		begun[e.Child] = true
 	}
-	all = slices.DeleteFunc(all, func(o offspring) bool { return !begun[o.id] })
+	all = slices.DeleteFunc(all, func(o startedWork) bool { return !begun[o.id] })
 	return l, l.search(ctx, x, all)
 }
 
-// offspringOf takes a nil run for an execution without a journal.
-func (l *leftovers) offspringOf(ctx context.Context, maker *store.Execution, run *Run) ([]offspring, error) {
-	family := effects.NewFamily(ctx, l.Store.Sync(), maker)
+// workStartedBy takes a nil run for an execution without a journal.
+func (l *leftovers) workStartedBy(ctx context.Context, starter *store.Execution, run *Run) ([]startedWork, error) {
+	family := effects.NewFamily(ctx, l.Store.Sync(), starter)
 	children, err := family.All(nil)
 	if err != nil {
 		return nil, err
 	}
-	var all []offspring
+	var all []startedWork
 	for _, row := range children {
-		all = append(all, offspring{id: row.ID, mark: row.Child.Key})
+		all = append(all, startedWork{id: row.ID, token: row.Child.Key})
 	}
 	if run == nil {
 		return all, nil
 	}
 	for _, e := range run.Entries {
 		if e.Kind == runlog.Call && e.Event != "" {
-			all = append(all, offspring{id: e.Child, call: e.Event})
+			all = append(all, startedWork{id: e.Child, call: e.Event})
 		}
 	}
 	return all, nil
 }
 
 // search visits those of a maker's offspring that are still its own.
-func (l *leftovers) search(ctx context.Context, maker *store.Execution, all []offspring) error {
+func (l *leftovers) search(ctx context.Context, starter *store.Execution, all []startedWork) error {
 	for some := range slices.Chunk(all, batch) {
-		for i, load := range process.LoadAll(ctx, l.Store, some, func(o offspring) string { return o.id }) {
+		for i, load := range process.LoadAll(ctx, l.Store, some, func(o startedWork) string { return o.id }) {
 			x, err := load.Await(ctx)
 			switch {
 			case errors.Is(err, store.ErrNotFound):
 				l.opaque = some[i].id
 			case err != nil:
 				return err
-			case some[i].isOwn(x, maker.ID) && !l.seen[x.ID]:
+			case some[i].isOwn(x, starter.ID) && !l.seen[x.ID]:
 				if err := l.visit(ctx, some[i], x); err != nil {
 					return err
 				}
@@ -114,7 +114,7 @@ func (l *leftovers) search(ctx context.Context, maker *store.Execution, all []of
 	return nil
 }
 
-func (l *leftovers) visit(ctx context.Context, o offspring, x *store.Execution) error {
+func (l *leftovers) visit(ctx context.Context, o startedWork, x *store.Execution) error {
 	l.seen[x.ID] = true
 	if o.call != "" && !x.Status.Finished() { // the second try joins it
 		return nil
@@ -126,19 +126,19 @@ func (l *leftovers) visit(ctx context.Context, o offspring, x *store.Execution) 
 	if run != nil && len(run.Entries) > 0 && runlog.HasContinued(run.Entries[0]) {
 		l.opaque = x.ID
 	}
-	below, err := l.offspringOf(ctx, x, run)
+	below, err := l.workStartedBy(ctx, x, run)
 	if err != nil {
 		return err
 	}
-	goes := o.hasToGo(x)
+	isDeleted := o.mustBeDeleted(x)
 	for i := range below {
-		below[i].losesMaker = goes
+		below[i].losesStarter = isDeleted
 	}
 	if err := l.search(ctx, x, below); err != nil {
 		return err
 	}
 	switch {
-	case !goes:
+	case !isDeleted:
 	case x.Status.Finished():
 		l.finished = append(l.finished, store.Summary{ID: x.ID, DefinitionID: x.DefinitionID, Version: x.Version})
 	default:

@@ -14,5 +14,5 @@ func (m Mender) restoreTimer(ctx context.Context, s *Subject) (Plan, bool) {
 	if !isLost {
 		return Plan{Err: err}, err != nil
 	}
-	return Plan{Trouble: hung, Cause: "its timer is gone", do: m.sending(s.DefinitionID, s.ID, record.WakeKind, nil)}, true
+	return Plan{Condition: hung, Cause: "its timer is gone", do: m.urgentSender(s.DefinitionID, s.ID, record.WakeKind, nil)}, true
 }

@@ -17,7 +17,7 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// The values of [Plan.Trouble] for what can go on.
+// The values of [Plan.Condition] for what can go on.
 const (
 	retrying = "retrying"
 	parked   = "parked"
@@ -40,18 +40,18 @@ func Mend(m Mender, ctx context.Context, s *Subject) Plan {
 		return m.unhalt(s)
 	case record.Running:
 		if at := record.PositionIn(s.x); at.State == record.StepHung {
-			return m.giveUp(s.x, at)
+			return m.abandonHungSteps(s.x, at)
 		}
 	default:
-		stuck = m.beginning(s.x, stuck)
+		stuck = m.beginningEvents(s.x, stuck)
 	}
 	job, isFailedJob := s.failedJob()
-	hasLaterTrouble := slices.ContainsFunc(stuck, func(e *store.InboxEntry) bool { return !lifecycle.IsSuperseded(s.x, e) })
+	hasLaterStuckEvent := slices.ContainsFunc(stuck, func(e *store.InboxEntry) bool { return !lifecycle.IsSuperseded(s.x, e) })
 	switch hangs := s.find(isHung); {
 	case hangs != nil:
-		return m.abandon(hangs)
-	case isFailedJob && !hasLaterTrouble:
-		return m.runAgainBeside(s, job, stuck)
+		return m.abandonHungHandler(hangs)
+	case isFailedJob && !hasLaterStuckEvent:
+		return m.runAgainAndReplay(s, job, stuck)
 	case len(stuck) > 0:
 		p := replay(stuck)
 		if phase == record.Running && s.run != nil && s.run.NoRetry == "" {
@@ -77,13 +77,13 @@ func Mend(m Mender, ctx context.Context, s *Subject) Plan {
 	return refuse("nothing of it is parked or waits for another attempt")
 }
 
-// giveUp lets the turn of a run stop waiting for its hung steps, and try them again.
-func (m Mender) giveUp(x *store.Execution, at record.Position) Plan {
-	return Plan{Trouble: hung, Cause: `step "` + at.Step + `": ` + at.Error, do: m.sending(x.DefinitionID, x.ID, record.WakeKind, record.Wake{Hung: true})}
+// abandonHungSteps lets the turn of a run stop waiting for its hung steps, and try them again.
+func (m Mender) abandonHungSteps(x *store.Execution, at record.Position) Plan {
+	return Plan{Condition: hung, Cause: `step "` + at.Step + `": ` + at.Error, do: m.urgentSender(x.DefinitionID, x.ID, record.WakeKind, record.Wake{Hung: true})}
 }
 
 // sending returns what sends an event. It is urgent like a replayed one, so that an index finds it.
-func (m Mender) sending(definition, id, kind string, data any) func(context.Context) error {
+func (m Mender) urgentSender(definition, id, kind string, data any) func(context.Context) error {
 	return func(ctx context.Context) error {
 		return overtime.Submit(ctx, func() *actor.DoneFuture { return m.SendUrgent(ctx, definition, id, kind, data) })
 	}
@@ -95,14 +95,14 @@ func isHung(e *store.InboxEntry) bool {
 }
 
 // abandon lets the owner stop waiting for the hung handler of an event, and call it again.
-func (m Mender) abandon(e *store.InboxEntry) Plan {
-	return Plan{Trouble: hung, Cause: `the handler of "` + words.Kind(e) + `" goes on after its timeout`,
-		do: m.sending(e.DefinitionID, e.ExecutionID, record.WakeKind, record.Wake{GivenUp: e.Seq})}
+func (m Mender) abandonHungHandler(e *store.InboxEntry) Plan {
+	return Plan{Condition: hung, Cause: `the handler of "` + words.Kind(e) + `" goes on after its timeout`,
+		do: m.urgentSender(e.DefinitionID, e.ExecutionID, record.WakeKind, record.Wake{GivenUp: e.Seq})}
 }
 
 // beginning keeps the events that begin an execution, and those that were parked behind them. Any other would
 // be parked again, or dropped as a stray. x may be nil.
-func (m Mender) beginning(x *store.Execution, events []*store.InboxEntry) (kept []*store.InboxEntry) {
+func (m Mender) beginningEvents(x *store.Execution, events []*store.InboxEntry) (kept []*store.InboxEntry) {
 	for _, e := range events {
 		reason := record.ReasonIn(e.Error)
 		refused := e.Event.Kind != record.StartKind && reason.IsRefusal()
@@ -117,10 +117,10 @@ func (m Mender) beginning(x *store.Execution, events []*store.InboxEntry) (kept 
 }
 
 func replay(events []*store.InboxEntry) Plan {
-	p := Plan{Trouble: retrying, replay: process.Seqs(events)}
+	p := Plan{Condition: retrying, replay: process.Seqs(events)}
 	p.Cause, _ = inboxrow.SplitNote(events[0].Error)
 	if events[0].Parked {
-		p.Trouble = parked
+		p.Condition = parked
 	}
 	return p
 }
@@ -152,18 +152,18 @@ func (m Mender) retry(s *Subject) Plan {
 	x := s.x
 	if !s.hasFailed() {
 		// Resume would commit, and so interrupt a step that is running beside this one.
-		p := Plan{Trouble: retrying, do: m.sending(x.DefinitionID, x.ID, record.WakeKind, nil)}
+		p := Plan{Condition: retrying, do: m.urgentSender(x.DefinitionID, x.ID, record.WakeKind, nil)}
 		if i := slices.IndexFunc(s.run.Entries, func(e *runlog.Entry) bool { return e.Name == s.run.RetryFrom && e.Error != nil }); i >= 0 {
 			p.Cause = `step "` + s.run.RetryFrom + `": ` + s.run.Entries[i].Error.Text
 		}
 		return p
 	}
-	p := Plan{Trouble: failed, Cause: x.Error}
+	p := Plan{Condition: failed, Cause: x.Error}
 	switch request := s.find(func(e *store.InboxEntry) bool { return e.Event.Kind == record.RetryKind }); {
 	case record.IsReusable(x) && s.awaits(record.StartKind):
 		p.Err = refusal{x.ID, "retried", "a new run is about to reuse its id"}
 	case request == nil:
-		p.do = m.sending(x.DefinitionID, x.ID, record.RetryKind, nil)
+		p.do = m.urgentSender(x.DefinitionID, x.ID, record.RetryKind, nil)
 	case request.Parked || !request.RetryAt.IsZero():
 		p.replay = []int64{request.Seq}
 	}
@@ -180,7 +180,7 @@ func (m Mender) unhalt(s *Subject) Plan {
 		return replay(s.events)
 	}
 	reason, _ := record.HaltReason(x)
-	return Plan{Trouble: parked, Cause: reason, do: func(ctx context.Context) error {
+	return Plan{Condition: parked, Cause: reason, do: func(ctx context.Context) error {
 		if e, err := m.EventsOf(x.DefinitionID, x.ID).Find(ctx, halts); err != nil {
 			return err
 		} else if e != nil { // it was replayed already

@@ -39,8 +39,8 @@ type Action func(Mender, context.Context, *Subject) Plan
 type Plan struct {
 	// Err is why it would do nothing. A refusal matches [store.ErrConflict].
 	Err error
-	// Trouble is how the execution stands, such as "parked", and Cause the error behind that.
-	Trouble, Cause string
+	// Condition is how the execution stands, such as "parked", and Cause the error behind that.
+	Condition, Cause string
 	// CreatedAt is zero unless the execution is stored.
 	CreatedAt time.Time
 	// HasFailedJob tells that the execution is a job that has ended as failed, and that [Mend] would run again.

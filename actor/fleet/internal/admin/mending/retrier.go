@@ -69,7 +69,7 @@ func (r *Retrier) Jobs(ctx context.Context, jobs FailedJobs) []Plan {
 	// earlier one beforehand. After a conflict, a later job has done that.
 	requeueFirst := plans[0].do
 	plans[0].do = func(ctx context.Context) error {
-		if err := r.vacate(ctx, jobs.Last); err != nil && !errors.Is(err, store.ErrConflict) {
+		if err := r.moveToHistory(ctx, jobs.Last); err != nil && !errors.Is(err, store.ErrConflict) {
 			return err
 		}
 		return requeueFirst(ctx)
@@ -89,7 +89,7 @@ func (r *Retrier) lastJob(ctx context.Context, x *store.Execution, othersWait bo
 	}
 	isAwaited, err := r.isAwaited(ctx, x)
 	return Plan{Err: err, do: func(ctx context.Context) error {
-		c := requeueing(x, start)
+		c := requeueCommit(x, start)
 		if isAwaited {
 			record.NotifyParentAgain(c.Execution)
 		}
@@ -119,7 +119,7 @@ func (r *Retrier) checkIsIdle(ctx context.Context, x *store.Execution) error {
 }
 
 // vacate makes the id of a failed job queued, and keeps the job as an earlier one.
-func (m Mender) vacate(ctx context.Context, x *store.Execution) error {
+func (m Mender) moveToHistory(ctx context.Context, x *store.Execution) error {
 	c := &store.Commit{Execution: record.Requeued(x)}
 	hidden.Of(m.Store.Sync()).KeepEarlierJob(c, record.EarlierJob(x, 0))
 	return m.Commit(ctx, c)

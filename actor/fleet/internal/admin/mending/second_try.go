@@ -19,8 +19,8 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// beginAnew stores the commit of a restart.
-func (m Mender) beginAnew(ctx context.Context, s *Subject) error {
+// commitRestart stores the commit of a restart.
+func (m Mender) commitRestart(ctx context.Context, s *Subject) error {
 	input, err := record.Pack(s.run.Entries[0].Value)
 	if err != nil {
 		return err
@@ -40,10 +40,10 @@ func (m Mender) beginAnew(ctx context.Context, s *Subject) error {
 
 	// The keys of messages cannot be freed one by one. They stay while one of them keeps a message from arriving twice, or a
 	// repeated start from beginning a further run. What an earlier round has received is in the input already.
-	if unread == 0 && s.find(isFromApplication) == nil && !s.hasPast() {
+	if unread == 0 && s.find(isFromApplication) == nil && !s.hasEarlierWork() {
 		step.Check(m.freeKeys(ctx, step))
 	} else {
-		takeBackAnswers(step, s)
+		revokeAnswers(step, s)
 	}
 	if step.Err != nil {
 		return step.Err
@@ -51,9 +51,9 @@ func (m Mender) beginAnew(ctx context.Context, s *Subject) error {
 	return m.Commit(ctx, &step.Commit)
 }
 
-// hasPast reports whether work that has succeeded came before the failed try at its id: earlier runs, or earlier rounds
+// hasEarlierWork reports whether work that has succeeded came before the failed try at its id: earlier runs, or earlier rounds
 // of its own. A restart does not repeat that work, so all that it has left stays.
-func (s *Subject) hasPast() bool { return record.IsReusable(s.x) || s.hasContinued() }
+func (s *Subject) hasEarlierWork() bool { return record.IsReusable(s.x) || s.hasContinued() }
 
 func (s *Subject) hasContinued() bool {
 	return runlog.HasContinued(s.run.Entries[0]) || record.IsMarkedContinued(s.x)
@@ -65,7 +65,7 @@ func isFromApplication(e *store.InboxEntry) bool {
 
 // removeLabels removes those of the failed try.
 func removeLabels(step *effects.Step, s *Subject) {
-	if !s.hasPast() {
+	if !s.hasEarlierWork() {
 		tables.RemoveLabels(&step.Commit, s.ID)
 		return
 	}
@@ -127,9 +127,9 @@ func (s *Subject) dueEvents() []*store.InboxEntry {
 	return events
 }
 
-// takeBackAnswers lets the calls be decided anew that the failed try has accepted, if they are repeated with their keys.
+// revokeAnswers lets the calls be decided anew that the failed try has accepted, if they are repeated with their keys.
 // Their replies become rejections that pass: see [replies.Passing].
-func takeBackAnswers(step *effects.Step, s *Subject) {
+func revokeAnswers(step *effects.Step, s *Subject) {
 	rejection := process.Rejection{Code: replies.TooLate, Message: "the run was restarted, and has forgotten this call"}
 	for _, e := range s.run.Entries {
 		if e.Kind != runlog.Answer || len(e.Event) < record.CallIDLength {

@@ -13,7 +13,7 @@ import (
 // reader would show both. A follower that has read some of it gets a gap, and begins afresh.
 func (m Mender) clearStream(ctx context.Context, step *effects.Step, s *Subject) error {
 	var from int64
-	if s.hasPast() {
+	if s.hasEarlierWork() {
 		h, _, err := runlog.HeaderOf(s.x)
 		if err != nil {
 			return err

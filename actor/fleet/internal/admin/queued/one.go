@@ -80,16 +80,16 @@ func (r Reader) latest(ctx context.Context, definition, id string, find findFunc
 	return x, nil
 }
 
-// ErrQueued is what a definition's Load returns for a queued execution, if it was asked to by [Tell].
+// ErrQueued is what a definition's Load returns for a queued execution, if it was asked to by [WithQueuedCheck].
 var ErrQueued = fmt.Errorf("the execution is queued: %w", store.ErrNotFound)
 
-type tellKey struct{}
+type queuedCheckKey struct{}
 
-// Tell asks a definition's Load to tell whether an id is queued. That travels in the context, since the
+// WithQueuedCheck asks a definition's Load to tell whether an id is queued. That travels in the context, since the
 // application's own function may stand between the two.
-func Tell(ctx context.Context, id string) context.Context {
-	return context.WithValue(ctx, tellKey{}, id)
+func WithQueuedCheck(ctx context.Context, id string) context.Context {
+	return context.WithValue(ctx, queuedCheckKey{}, id)
 }
 
-// ShallTell reports whether [Tell] has asked about an id.
-func ShallTell(ctx context.Context, id string) bool { return ctx.Value(tellKey{}) == id }
+// WantsQueuedCheck reports whether [WithQueuedCheck] has asked about an id.
+func WantsQueuedCheck(ctx context.Context, id string) bool { return ctx.Value(queuedCheckKey{}) == id }

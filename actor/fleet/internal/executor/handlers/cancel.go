@@ -165,7 +165,7 @@ func (ex *Executor) cancelChildJob(s *effects.Step, c *lifecycle.Cancellation) e
 // the request are cancelled. Those events stay in the inbox for now, and [Executor.ApplyVerdict] drops each of them
 // when its turn comes. An error is stored in s, so that AddStep returns it.
 func (ex *Executor) withdrawEarlierEvents(s *effects.Step, c *lifecycle.Cancellation) {
-	err := ex.task.Env.Control.WithdrawBefore(ex.ctx, c.Execution, c.Request)
+	err := ex.task.Env.Control.CancelEventsBefore(ex.ctx, c.Execution, c.Request)
 	s.Check(fault.Unreachable(err))
 }
 

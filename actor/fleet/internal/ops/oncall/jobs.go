@@ -34,7 +34,7 @@ func JobCounts(s *fleet.Status) []JobCount {
 }
 
 // Recount returns statuses with the counts of a census, which go further and include the earlier jobs of ids.
-func Recount(all []fleet.Status, census joblist.Census) []fleet.Status {
+func Recount(all []fleet.Status, census joblist.CountsByDefinition) []fleet.Status {
 	all = slices.Clone(all)
 	for i := range all {
 		s, counts := &all[i], census[all[i].DefinitionID]

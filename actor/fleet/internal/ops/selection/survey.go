@@ -18,7 +18,7 @@ import (
 type Survey struct {
 	Risks jobaction.Risks
 	// Counted names the jobs that a confirmation covers. It is nil unless the action ends or deletes them.
-	Counted jobaction.Roster
+	Counted jobaction.PreviewedJobs
 	// Rerunnable has some of the ids at which a rerun can undo the action.
 	Rerunnable []string
 	// HasIrreversible tells that a rerun cannot undo all of the action.

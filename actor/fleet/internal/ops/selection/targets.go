@@ -173,7 +173,7 @@ func (q Executions) addTargets(ctx context.Context, f *fleet.Fleet, a fleet.Acti
 		}
 		if plans != nil {
 			it.CreatedAt = cmp.Or(plans[i].CreatedAt, it.CreatedAt)
-			trouble, cause := it.DefinitionID+", "+plans[i].Trouble+": ", errortext.FirstLine(plans[i].Cause)
+			trouble, cause := it.DefinitionID+", "+plans[i].Condition+": ", errortext.FirstLine(plans[i].Cause)
 			kind := trouble + errortext.Kind(cause)
 			t.examples[kind] = cmp.Or(t.examples[kind], errortext.Storable(trouble+cause, 300))
 			t.Troubles[t.examples[kind]]++

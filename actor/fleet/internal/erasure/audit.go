@@ -7,13 +7,13 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/tables"
 )
 
-// readChanges returns the entries that an erasure may have to redact.
+// readChanges returns the entries of the audit log that an erasure may have to redact.
 func (e *Erasure) readChanges(ctx context.Context) ([]tables.Logged, error) {
 	return e.tables().Redactable(ctx, auditlog.MaxChanges)
 }
 
-// redactChanges takes the victims out of the audit log. That comes before their removal, after which nothing
-// would tell that a descendant was one.
+// redactChanges removes the candidates' ids from the audit log. It runs before the candidates are removed, because
+// afterwards nothing would show that an id belonged to a descendant.
 func (s *scan) redactChanges(ctx context.Context) error {
 	for range maxPasses {
 		var redactions []tables.Redaction

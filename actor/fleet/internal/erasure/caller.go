@@ -23,16 +23,16 @@ type caller struct {
 	stage          stage
 }
 
-// stage is how far an erasure has come with its caller.
+// stage is the progress of an erasure in removing its own caller.
 type stage int
 
 const (
-	callerUnaffected stage = iota // no survey has found it among the victims
-	callerSpared                  // it is a victim, and waits for the others
-	callerRemoving                // it is removed like any other
+	callerUnaffected stage = iota // no scan has found the caller among the candidates
+	callerSpared                  // the caller is a candidate, and is removed after the others
+	callerRemoving                // the caller is being removed like any other candidate
 )
 
-// callerFrom returns nil if ctx is not that of the application's code in a fleet.
+// callerFrom returns the caller that runs with ctx, or nil if ctx does not belong to the application's code in a fleet.
 func callerFrom(ctx context.Context) *caller {
 	call := invoke.RunningCallOf(ctx)
 	if call == nil {
@@ -43,9 +43,9 @@ func callerFrom(ctx context.Context) *caller {
 	return c
 }
 
-// notice finds out whether the caller is a victim, and spares the caller if so. A direct call, whose event is not in
-// the inbox, is then stopped with an error and comes again through the inbox. Without a stored event nothing would
-// repeat the erasure, and the call's commit would create the erased id anew.
+// spareIfCandidate postpones the caller's removal if the scan has found the caller. A direct call, whose event is not
+// in the inbox, is then stopped with an error and comes again through the inbox. Without a stored event nothing would
+// repeat the erasure, and the call's commit would recreate the erased id.
 func (c *caller) spareIfCandidate(s *scan) error {
 	if c == nil || c.stage != callerUnaffected {
 		return nil
@@ -57,7 +57,7 @@ func (c *caller) spareIfCandidate(s *scan) error {
 	return c.RequireStoredEvent()
 }
 
-// isSpared reports whether an id has to wait for the others.
+// isSpared reports whether id is the caller's, and must wait until the other candidates are removed.
 func (c *caller) isSpared(id string) bool {
 	return c != nil && c.stage == callerSpared && id == c.id
 }
@@ -108,7 +108,7 @@ const finalRetryLimit = time.Minute
 func (e *Erasure) finishAlone(ctx context.Context) error {
 	pause, began := retry.Pauses(), time.Now()
 	for {
-		noted, err := e.readNotes(ctx) // a write of them may have been cut off
+		noted, err := e.readNotes(ctx) // a write of the notes may have been interrupted
 		if err == nil {
 			e.noted = noted
 			err = e.runPasses(ctx)

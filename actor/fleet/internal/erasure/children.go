@@ -10,7 +10,7 @@ import (
 // MaxChildren is how many children one request returns. Tests lower it.
 var MaxChildren = 5000
 
-// findChildrenBetween adds the children that have begun of all ids from one text up to another.
+// findChildrenBetween adds the started children of all parents whose ids are in the range [from, end).
 func (s *scan) findChildrenBetween(ctx context.Context, from, end string) error {
 	for after := (tables.Link{Parent: from}); ; {
 		links, err := s.tables().LinksBehind(ctx, after, end, MaxChildren)
@@ -24,7 +24,7 @@ func (s *scan) findChildrenBetween(ctx context.Context, from, end string) error 
 	}
 }
 
-// findChildrenOf adds the children that have begun of up to idsAtOnce ids.
+// findChildrenOf adds the started children of at most idsAtOnce parents.
 func (s *scan) findChildrenOf(ctx context.Context, parents []string) error {
 	links, err := s.tables().LinksOf(ctx, parents, MaxChildren)
 	if err != nil {
@@ -41,7 +41,8 @@ func (s *scan) findChildrenOf(ctx context.Context, parents []string) error {
 	return nil
 }
 
-// addChildren adds those that are the erasure's. Of the children of a chosen id, only their rows tell that.
+// addChildren adds the children in links that must be erased. If the parent has a chosen id, other work may have used
+// that id too, so the child's own row decides.
 func (s *scan) addChildren(ctx context.Context, links []tables.Link) error {
 	var uncertain []tables.Link
 	for _, l := range links {
@@ -79,11 +80,11 @@ func (s *scan) addChild(id string) {
 	v.whole, v.listed = true, true
 }
 
-// findChildren adds the children of victims that have begun or emitted.
+// findChildren adds the candidates' children that have started or have emitted to a stream.
 func (s *scan) findChildren(ctx context.Context, of []*candidate) error {
 	var parents []string
 	for _, v := range of {
-		if v.whole && !s.Target.covers(v.id) { // listCovered has the others
+		if v.whole && !s.Target.covers(v.id) { // listCovered finds the children of covered ids
 			parents = append(parents, v.id)
 		}
 	}
@@ -95,7 +96,7 @@ func (s *scan) findChildren(ctx context.Context, of []*candidate) error {
 	return err
 }
 
-// findOrphans adds what children have spawned at chosen ids that others have taken since.
+// findOrphans adds the descendants of children whose chosen ids have since been taken by other work.
 func (s *scan) findOrphans(ctx context.Context, named []string) error {
 	taken := slices.DeleteFunc(slices.Clone(named), s.covers)
 	for some := range slices.Chunk(taken, idsAtOnce) {
@@ -106,7 +107,7 @@ func (s *scan) findOrphans(ctx context.Context, named []string) error {
 	return nil
 }
 
-// claimRows claims the children that a parent has in rows of their own.
+// claimRows calls claim for the children that a parent stores in separate rows.
 func (s *scan) claimRows(ctx context.Context, parent, prefix string) error {
 	return s.tables().ChildRows(ctx, parent, func(child string) { s.claim(parent, prefix, child) })
 }

@@ -1,11 +1,11 @@
-// Package erasure removes executions in any phase, with their descendants and all that belongs to them.
+// Package erasure removes executions in any phase, with their descendants and all their data.
 //
-// It works in passes, until one finds nothing. A pass surveys, and then removes each execution together with
-// its events, parents first. A handler that runs can store nothing after that, since its commit needs the
-// execution or the event. What it has stored since the survey, or what others have sent, is found by the next pass.
+// It works in passes, until a pass finds nothing. A pass scans for candidates, and then removes each execution together
+// with its events, parents first. A running handler can store nothing after that, since its commit needs the execution
+// or the event. The next pass finds whatever was stored or sent since the scan.
 //
-// A descendant is noted in the database before its parent goes, and until a later pass has found
-// nothing. So the next call finds the rest of a tree that an interrupted one has cut off.
+// Each descendant is noted in the database before its parent is removed. The note stays until a later pass has found
+// nothing. If a call is interrupted, the next call uses the notes to find the rest of the tree.
 package erasure
 
 import (
@@ -29,13 +29,13 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// Target is an id, or all ids that begin with a text.
+// Target selects what to erase: one id, or all ids with a prefix.
 type Target struct {
 	Text   string
 	Prefix bool
 }
 
-// Check refuses a target that names no execution of the application, or all.
+// Check returns an error if the target can match no execution of the application, or would match all of them.
 func (t Target) Check() error {
 	if !t.Prefix {
 		return cmp.Or(names.Check("id", t.Text, names.Longest), process.ErrIfOwn(t.Text))
@@ -46,7 +46,7 @@ func (t Target) Check() error {
 	return &store.InvalidError{Field: "prefix", Reason: "consists only of the highest Unicode character, so it defines no range of ids"}
 }
 
-// String is the target as the CLI takes it.
+// String formats the target as arguments of the CLI.
 func (t Target) String() string {
 	if t.Prefix {
 		return fmt.Sprintf("-prefix %q", t.Text)
@@ -61,7 +61,7 @@ func (t Target) covers(id string) bool {
 	return id == t.Text || t.Prefix && strings.HasPrefix(id, t.Text)
 }
 
-// end returns the first text behind all that it covers.
+// end returns the exclusive upper bound of the ids that the target covers.
 func (t Target) end() string {
 	if t.Prefix {
 		return names.PrefixEnd(t.Text)
@@ -69,7 +69,7 @@ func (t Target) end() string {
 	return t.Text + "\x01"
 }
 
-// key is the target in quorate_erasing.
+// key returns the key of the target's notes in quorate_erasing.
 func (t Target) key() string {
 	if t.Prefix {
 		return "prefix " + t.Text
@@ -78,15 +78,15 @@ func (t Target) key() string {
 }
 
 const (
-	// share is the part of the database's time that an erasure takes.
+	// timeShare is the fraction of the database's time that an erasure may use.
 	timeShare = 0.2
-	// maxPasses is how often it tries while something new keeps coming.
+	// maxPasses bounds the passes while new events or executions keep arriving.
 	maxPasses = 10
 )
 
 var errArriving = fmt.Errorf("events or executions keep arriving: stop their senders and erase again: %w", store.ErrConflict)
 
-// Erasure is one call.
+// Erasure is the state of one call that erases a target.
 type Erasure struct {
 	control.Operator
 	Target Target
@@ -95,11 +95,11 @@ type Erasure struct {
 	db          cleanup.DB
 	caller      *caller // nil unless the application's code in a fleet has called it
 	removed     cleanup.Removed
-	hasNotified bool             // a parent or a caller has heard of the erasure
+	hasNotified bool             // a parent or a calling run has been notified
 	noted       map[string]*note // the ids in quorate_erasing
-	changes     []tables.Logged  // of the audit log
-	left        map[string]bool  // the ids that were reported
-	idsPerTx    int              // ids for the next transaction
+	changes     []tables.Logged  // the entries of the audit log that may need redaction
+	left        map[string]bool  // the shared ids that reportLeft has reported
+	idsPerTx    int              // how many ids the next transaction removes
 	overhead    int              // rows that the last pass has read, and that the next may read again
 }
 
@@ -119,7 +119,7 @@ func (e *Erasure) Audited(ctx context.Context, db cleanup.DB) (cleanup.Removed, 
 	return n, err
 }
 
-// Run returns what it has removed, also with an error.
+// Run erases the target. It returns the counts of what it has removed, even if it fails.
 func (e *Erasure) Run(ctx context.Context, db cleanup.DB) (cleanup.Removed, error) {
 	if err := e.Target.Check(); err != nil {
 		return cleanup.Removed{}, err
@@ -155,7 +155,7 @@ func (e *Erasure) run(ctx context.Context) (err error) {
 	return e.runWithCallerLast(ctx)
 }
 
-// runPasses returns nil once a pass finds nothing, apart from a caller that is spared.
+// runPasses runs passes until one finds nothing but a spared caller. It returns errArriving if it reaches maxPasses.
 func (e *Erasure) runPasses(ctx context.Context) error {
 	if !e.Target.Prefix {
 		e.noted[e.Target.Text] = new(note) // its keys and timeline may be all that is left
@@ -211,7 +211,7 @@ func (e *Erasure) pass(ctx context.Context) (*scan, error) {
 	}
 	n, err := cleanup.EraseQueued(ctx, e.db, s.covers)
 	e.removed.Events += n
-	if err != nil || !settled { // what is left may be known as a descendant only by its ancestors' notes
+	if err != nil || !settled { // only the notes may still link the remaining ids to the target
 		return s, err
 	}
 	return s, e.dropNotes(ctx, slices.Sorted(maps.Keys(e.noted)))

@@ -8,8 +8,9 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// reportGeneratedIDs says once in a process that the database has work which no customer's prefix finds. Only its input tells
-// whose that is, so an erasure that ends without an error may still have left some of a customer's data.
+// reportGeneratedIDs warns, once per process, if the database may hold work at generated ids, which no customer's
+// prefix matches. Only the input shows whose work that is, so a successful erasure may still have left some of a
+// customer's data.
 func (e *Erasure) reportGeneratedIDs(ctx context.Context) {
 	if e.GeneratedReported.Load() {
 		return
@@ -25,9 +26,10 @@ func (e *Erasure) reportGeneratedIDs(ctx context.Context) {
 	}
 }
 
-// mayHaveGeneratedIDs reports true also where the database does not tell.
+// mayHaveGeneratedIDs reports whether work may be stored at generated ids. It returns true if it cannot find out.
 func (e *Erasure) mayHaveGeneratedIDs(ctx context.Context) bool {
-	// Such an id begins with the time, whose first two digits last for decades. A few ids of children have those by chance.
+	// A generated id begins with the time, whose first two digits stay the same for decades. A few ids of children
+	// begin with the same digits by chance.
 	const mostRead = 1000
 	s, example := e.Store.Sync(), store.NewID()
 	prefix := example[:2]

@@ -8,10 +8,11 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// emptyLog runs even if nothing was found, because an earlier call may have removed the rows and no more.
+// emptyLog empties SQLite's write-ahead log. It runs even if nothing was found, because an earlier call may have
+// stopped after removing the rows.
 //
-// A log that stays in use is no error. A replicator such as Litestream never lets go of it, so an erasure that is
-// repeated until it succeeds would never end.
+// A log that stays in use is not an error. A replicator such as Litestream never releases the log, so an erasure that
+// is repeated until it succeeds would never end.
 func (e *Erasure) emptyLog(ctx context.Context) error {
 	err := cleanup.EmptyLog(ctx, e.db)
 	if !errors.Is(err, engine.ErrUnavailable) {

@@ -5,13 +5,13 @@ import (
 	"slices"
 )
 
-// note is a descendant that was found.
+// note records a descendant that a scan has found.
 type note struct {
-	chosen  bool // see victim
+	chosen  bool // see candidate.chosen
 	removed bool // by this call
 }
 
-// readNotes returns the descendants that an earlier call has left.
+// readNotes returns the target's notes from the database, where an interrupted call may have left some.
 func (e *Erasure) readNotes(ctx context.Context) (map[string]*note, error) {
 	noted := make(map[string]*note)
 	err := e.tables().Notes(ctx, e.Target.key(), func(id string, chosen bool) { noted[id] = &note{chosen: chosen} })

@@ -13,8 +13,8 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// tell sends word to the parents and the calling runs that stay, and would wait for a victim in vain. That comes before
-// the removal, so a crash cannot lose it. They ignore it a second time.
+// notifyWaiters notifies the parents and calling runs that are not erased, and would otherwise wait for v forever. It
+// runs before the removal, so a crash cannot lose the notification. The receivers ignore duplicates.
 func (s *scan) notifyWaiters(ctx context.Context, v *candidate) error {
 	var children []*store.Execution
 	var sends []store.Send
@@ -65,7 +65,7 @@ func (s *scan) notifyWaiters(ctx context.Context, v *candidate) error {
 	return nil
 }
 
-// isAwaited reports whether the stored row of a victim has a caller, or a parent that stays and waits for it.
+// isAwaited reports whether the stored execution of v has a caller, or a waiting parent that is not erased.
 func (s *scan) isAwaited(v *candidate) bool {
 	r := v.row
 	if r == nil {

@@ -39,7 +39,7 @@ func (s *scan) listCovered(ctx context.Context) error {
 	return err
 }
 
-// addWriters adds the chosen ids at which children have emitted. Others may have followed them there.
+// addWriters adds the chosen ids to whose streams children have emitted. Other work may have used these ids since.
 func (s *scan) addWriters(written tables.Written) {
 	for _, id := range written.IDs {
 		s.add(id).chosen = true
@@ -47,14 +47,14 @@ func (s *scan) addWriters(written tables.Written) {
 	s.full = s.full || written.More
 }
 
-// row is what an erasure needs of an execution. It does not depend on its JSON being valid.
+// row is what an erasure needs to know about an execution. It can be read even if the execution's JSON is invalid.
 type row struct {
 	origin
 	definition            string
 	created               int64
 	finished, hasChildren bool
-	chosen, called        bool // by a parent, and by a run
-	isRun, isReusable     bool // of a workflow, and of a definition with WithReuse
+	chosen, called        bool // a parent has chosen the id; a run has called it
+	isRun, isReusable     bool // it is a workflow run; its definition has WithReuse
 }
 
 func (e *Erasure) readRows(ctx context.Context, ids []string) (map[string]*row, error) {
@@ -77,7 +77,7 @@ type event struct {
 	origin
 	definition     string
 	parked, wake   bool
-	chosen, called bool // by that parent, and by a run
+	chosen, called bool // the parent has chosen the id; a run has sent it as a call
 }
 
 func eventOf(e tables.ErasedEvent) event {
@@ -92,12 +92,12 @@ func eventOf(e tables.ErasedEvent) event {
 	}
 }
 
-// isMessage reports whether the execution has published it, rather than received it.
+// isMessage reports whether the execution has published e, rather than received it.
 func (e event) isMessage() bool {
 	return !e.wake && strings.HasPrefix(e.definition, record.PublisherPrefix)
 }
 
-// visitEntries reads those of some events that are still as they were found.
+// visitEntries reads events from the inbox, and visits those that are unchanged since the scan.
 func (e *Erasure) visitEntries(ctx context.Context, events []event, visit func(*store.InboxEntry)) error {
 	refs := make([]tables.Ref, len(events))
 	for i, ev := range events {

@@ -16,16 +16,17 @@ import (
 )
 
 const (
-	// A transaction takes between minIDsPerTx and maxIDsPerTx ids, as many as it removes in about quick.
+	// A transaction removes between minIDsPerTx and maxIDsPerTx ids. The number adapts so that it takes about
+	// targetTxTime.
 	minIDsPerTx, maxIDsPerTx = 4, 512
 	targetTxTime             = 50 * time.Millisecond
 	maxEvents                = 2000
 
-	// patience is how long an erasure waits for owners to stop their handlers.
+	// ownerWaitLimit is how long an erasure waits for owners to stop their handlers.
 	ownerWaitLimit = 5 * time.Second
 )
 
-// remove removes the victims, and waits until their owners have heard of it.
+// remove removes the candidates, and waits until their owners have handled the wake events.
 func (e *Erasure) remove(ctx context.Context, s *scan, candidates []*candidate) error {
 	r := removal{Erasure: e, workers: make(map[string]bool)}
 	for len(candidates) > 0 {
@@ -59,10 +60,10 @@ func (e *Erasure) remove(ctx context.Context, s *scan, candidates []*candidate) 
 	return e.awaitOwners(ctx, r.woken)
 }
 
-// removal is the removing of one pass.
+// removal is the state of the removing phase of one pass.
 type removal struct {
 	*Erasure
-	workers map[string]bool // whether a definition has any
+	workers map[string]bool // by definition, whether it has workers
 	woken   []string        // ids for which wake events wait
 }
 
@@ -71,7 +72,7 @@ func (r *removal) removeTogether(ctx context.Context, candidates []*candidate) e
 	for _, v := range candidates {
 		events = append(events, v.events...)
 	}
-	// Of a long queue the end goes first, so that no event is handled without those before it.
+	// A long queue is removed from its end, so that no event is handled without the events before it.
 	slices.SortFunc(events, func(a, b event) int { return cmp.Compare(b.Seq, a.Seq) })
 	for ; len(events) > maxEvents; events = events[maxEvents:] {
 		if err := r.removeAndWake(ctx, nil, events[:maxEvents]); err != nil {
@@ -89,7 +90,8 @@ func (r *removal) removeTogether(ctx context.Context, candidates []*candidate) e
 	return nil
 }
 
-// removeAndWake is one transaction, which also tells the owners that may have a state or events in memory.
+// removeAndWake removes candidates and events in one transaction. The transaction also wakes the owners that may have
+// their state or events in memory.
 func (r *removal) removeAndWake(ctx context.Context, candidates []*candidate, events []event) error {
 	type mailbox struct{ definition, id string }
 	var tx cleanup.Erasure
@@ -120,7 +122,7 @@ func (r *removal) removeAndWake(ctx context.Context, candidates []*candidate, ev
 		switch {
 		case err != nil:
 			return err
-		case ev.wake && runs: // it may be that of an interrupted erasure
+		case ev.wake && runs: // an interrupted erasure may have sent it
 			r.woken = append(r.woken, ev.ID)
 		case ev.wake:
 			tx.Uncounted = append(tx.Uncounted, ev.Event)
@@ -176,8 +178,8 @@ func (e *Erasure) erase(ctx context.Context, tx cleanup.Erasure) error {
 	return err
 }
 
-// awaitOwners waits until the wake events are gone, which is after the handlers and their commits. It removes
-// those that take too long, since they have the ids.
+// awaitOwners waits until the owners have removed the wake events for ids, which they do after their handlers and
+// commits have ended. It removes the events itself if that takes too long, since they contain the erased ids.
 func (e *Erasure) awaitOwners(ctx context.Context, ids []string) error {
 	began := time.Now()
 	for some := range slices.Chunk(ids, idsAtOnce) {

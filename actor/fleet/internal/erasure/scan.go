@@ -13,18 +13,19 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// victim is an id with what was found of it.
+// candidate is an id that may have data to erase, with what the scan has found there.
 type candidate struct {
 	id string
-	// whole is false while only a parent claims it. It stays so if another execution has the id; then only the
-	// events go by which that parent would start it.
+	// whole is false while the only evidence is that a parent names the id. It stays false if another execution has the
+	// id. Then only the events by which that parent would start its child are removed.
 	whole bool
-	// listed tells that an index has rows of it, and fresh that this call has not removed it yet and knows
-	// only its id.
+	// listed is true if an index has rows for the id. fresh is true if this call knows only the id, and has not removed
+	// it yet.
 	listed, fresh bool
 
-	// chosen tells that a parent has chosen the id, and shared that others use it too. Then occupied tells that the
-	// child is what is stored there, and writers are the parents whose children have entries in its stream.
+	// chosen is true if a parent has chosen the id, and shared if other work uses it too. For a chosen id, occupied is
+	// true if the stored execution is the erased child, and writers lists the erased parents whose children have
+	// entries in the id's stream.
 	chosen, shared, occupied bool
 	writers                  []string
 
@@ -35,7 +36,7 @@ type candidate struct {
 
 func (v *candidate) isRemovedWhole() bool { return v.whole && !v.shared }
 
-// hasRows reports whether the survey has seen something that is to go.
+// hasRows reports whether the scan has seen something at the id that must be removed.
 func (v *candidate) hasRows() bool {
 	if len(v.events)+len(v.writers) > 0 || v.occupied {
 		return true
@@ -45,33 +46,34 @@ func (v *candidate) hasRows() bool {
 
 func (v *candidate) needsRemoval() bool { return v.hasRows() || v.isRemovedWhole() && v.fresh }
 
-// survey is what one pass finds.
+// scan holds what one pass finds.
 type scan struct {
 	*Erasure
 	candidates []*candidate // parents before their children
 	byID       map[string]*candidate
 	named      []string          // the ids that parents have chosen for their children
-	namedBy    map[string]string // the parents of the children that those at chosen ids name
-	roots      int               // victims that the target covers
-	scanned    int               // events that it has gone through
+	namedBy    map[string]string // by child id, the parent that names the child, if that parent has a chosen id
+	roots      int               // how many candidates the target covers directly
+	scanned    int               // how many events of the inbox were read
 	full       bool              // more is left for the next pass
 }
 
 const (
 	// maxRoots bounds the memory of a pass, at about 150 MB.
 	maxRoots = 500_000
-	// idsAtOnce bounds its requests.
+	// idsAtOnce is the maximum number of ids in one request.
 	idsAtOnce = tables.IDsAtOnce
 )
 
 // MinRoots is how many ids a pass takes from the indexes at least. Tests lower it.
 var MinRoots = 10_000
 
-// roomForListed is how many ids it takes from the indexes. Each pass goes through the inbox and the notes again, so it takes as
-// many ids as those have rows, and the work stays linear. For the same reason it takes all that it meets in the inbox.
+// roomForListed returns how many ids a pass takes from the indexes. Each pass reads the inbox and the notes again, so
+// it takes as many ids as those have rows, which keeps the total work linear. For the same reason a pass takes all
+// covered ids that it meets in the inbox.
 func (s *scan) roomForListed() int { return min(max(MinRoots, s.overhead), maxRoots) }
 
-// pending returns those of some victims that are to be removed now.
+// pending returns the candidates that must be removed now.
 func (s *scan) pending(candidates []*candidate) []*candidate {
 	return slices.DeleteFunc(slices.Clone(candidates), func(v *candidate) bool { return !v.needsRemoval() || s.caller.isSpared(v.id) })
 }
@@ -94,7 +96,7 @@ func (s *scan) add(id string) *candidate {
 	return v
 }
 
-// addRoot returns nil if there is no room for another.
+// addRoot adds an id that the target covers. It returns nil if the id is new and the scan already has room roots.
 func (s *scan) addRoot(id string, room int) *candidate {
 	if s.byID[id] == nil {
 		if s.roots >= room {
@@ -113,9 +115,11 @@ func (s *scan) covers(id string) bool {
 	return v != nil && v.whole || s.Target.covers(id)
 }
 
-// take returns the victims whose events it knows. It looks at the executions again after the inbox, or it would
-// miss one whose first event is handled in between. Those have to wait for the next pass, and so do
-// chosen ids that only the inbox tells of: what others have sent to them may have come before that.
+// collect runs the scan, and returns the candidates whose events are all known.
+//
+// It reads the executions both before and after the inbox, so as not to miss one whose first event is handled in
+// between. Executions that only the second read finds wait for the next pass. So do chosen ids that only the inbox
+// reveals, because the scan may already have passed events that other work has sent to them.
 func (s *scan) collect(ctx context.Context) ([]*candidate, error) {
 	if err := s.findStored(ctx); err != nil {
 		return nil, err
@@ -178,7 +182,7 @@ func (s *scan) findStored(ctx context.Context) error {
 	return nil
 }
 
-// examine reads the rows of the victims that are new.
+// examine reads the rows of the candidates that have not been examined, and claims the children that they name.
 func (s *scan) examine(ctx context.Context, some []*candidate) error {
 	some = slices.DeleteFunc(slices.Clone(some), func(v *candidate) bool { return v.examined })
 	rows, err := s.readRows(ctx, idsOf(some))
@@ -193,7 +197,7 @@ func (s *scan) examine(ctx context.Context, some []*candidate) error {
 		case v.row == nil && !v.whole:
 			v.whole, v.fresh = true, true
 		case v.row == nil, !v.row.hasChildren, !v.whole:
-		case v.chosen && !s.owns(v.id, v.row.origin) && !s.Target.covers(v.id): // another has followed, and they are its children
+		case v.chosen && !s.owns(v.id, v.row.origin) && !s.Target.covers(v.id): // other work has the id now, and the children are its own
 			v.whole = false
 		default:
 			parents = append(parents, v)
@@ -217,9 +221,10 @@ func (s *scan) examine(ctx context.Context, some []*candidate) error {
 	return nil
 }
 
-// claim adds the children that a parent names. Retention may have removed one, and left its children or its
-// parked events. An id that the application chose may be another's by now, so only those from Spawn count.
-// They have the prefix that the parent passes on. prefix is the stored one, and release 0.12 passed on no other.
+// claim adds the children that a parent names. Retention may have removed such a child, but left its children or its
+// parked events. Only ids generated by Spawn become candidates, since an id that the application chose may belong to
+// other work by now. Generated ids begin with the prefix that the parent passes on. prefix is the parent's stored
+// prefix, which is the only one that release 0.12 passed on.
 func (s *scan) claim(parent, prefix string, children ...string) {
 	for _, id := range children {
 		if s.byID[parent].chosen {
@@ -233,7 +238,8 @@ func (s *scan) claim(parent, prefix string, children ...string) {
 	}
 }
 
-// findLasting adds the events that an index finds, and takes those away that are not the erasure's to remove.
+// findLasting adds to the candidates the events that an index finds by id, and drops the events that must not be
+// erased.
 func (s *scan) findLasting(ctx context.Context, some []*candidate) error {
 	var whole []string
 	scanned := make(map[int64]bool)

@@ -14,21 +14,22 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// Others may use the id that a parent has chosen for its child: before it, after it, and while it waits. Starts, messages,
-// children, earlier jobs and the rows of streams tell whose they are. All else counts as that of the execution which is stored.
+// Other work may use the id that a parent has chosen for its child: before the child, after it, or while it waits.
+// Starts, messages, children, earlier jobs and the rows of streams record whom they belong to. All other data at the id
+// is attributed to the execution that is stored there.
 
-// origin is what an execution or an event tells of whose it is.
+// origin is what an execution or an event records about the work that it belongs to.
 type origin struct {
-	parent     string // of a child, or of the start of one
-	onBehalfOf string // the parent that has chosen the id of that parent, or of the execution that has published it
+	parent     string // the parent of a child, or of a child's start
+	onBehalfOf string // the parent that has chosen the id of that parent, or the id of a message's publisher
 }
 
-// ownsAllChildrenOf reports whether whatever names a parent is to go.
+// ownsAllChildrenOf reports whether everything that names parent as its parent must be erased.
 func (s *scan) ownsAllChildrenOf(parent string) bool {
 	return s.Target.covers(parent) || s.covers(parent) && !s.byID[parent].chosen
 }
 
-// owns reports whether an execution or an event at an id comes from what is erased.
+// owns reports whether an execution or an event at id comes from the work that is being erased.
 func (s *scan) owns(id string, o origin) bool {
 	switch {
 	case s.ownsAllChildrenOf(o.parent):
@@ -38,18 +39,19 @@ func (s *scan) owns(id string, o origin) bool {
 	case !s.covers(o.parent):
 		return false
 	}
-	// Its parent was no child, or a process of an earlier release has run that.
+	// onBehalfOf is empty, so the parent was not a child itself, or was run by an earlier release.
 	return s.namedBy[id] == o.parent || s.noted[id] != nil
 }
 
-// reportIfUnknown is for a child or a start that stays. It reports the parent's id if that child may be the erasure's after all.
+// reportIfUnknown is called for a child or a start that is not erased. It reports the parent's id if the child may
+// belong to the erased work after all.
 func (s *scan) reportIfUnknown(o origin) {
 	if o.onBehalfOf == "" && s.covers(o.parent) {
 		s.reportLeft(o.parent)
 	}
 }
 
-// reportLeft says, once, that something may stay at a shared id.
+// reportLeft warns, once per id, that erased work may have left data at a shared id.
 func (e *Erasure) reportLeft(id string) {
 	if e.left[id] {
 		return
@@ -62,7 +64,8 @@ func (e *Erasure) reportLeft(id string) {
 	}
 }
 
-// excludeOtherWork finds the chosen ids that are shared, and leaves them only the events that are to go.
+// excludeOtherWork marks the chosen ids that other work shares, and removes the events of that work from their
+// candidates.
 func (s *scan) excludeOtherWork(ctx context.Context, some []*candidate) error {
 	some = slices.DeleteFunc(slices.Clone(some), func(v *candidate) bool { return !v.chosen || s.Target.covers(v.id) })
 	for some := range slices.Chunk(some, 32) { // streams may be long
@@ -92,7 +95,7 @@ func (s *scan) excludeOtherWork(ctx context.Context, some []*candidate) error {
 			case e.wake || s.owns(v.id, e.origin):
 			case !e.isMessage():
 				unknown = append(unknown, e)
-			case e.onBehalfOf == "": // an execution that is no child has published it, or a process of an earlier release
+			case e.onBehalfOf == "": // published by an execution that is not a child, or by an earlier release
 				v.shared = true
 				s.reportLeft(v.id)
 			default:
@@ -100,7 +103,7 @@ func (s *scan) excludeOtherWork(ctx context.Context, some []*candidate) error {
 			}
 		}
 	}
-	forRow := make(map[int64]bool) // the events for whatever execution is stored
+	forRow := make(map[int64]bool) // the events addressed to whichever execution is stored
 	err := s.visitEntries(ctx, unknown, func(e *store.InboxEntry) {
 		if e.Event.Kind == record.StartKind {
 			s.byID[e.ExecutionID].shared = true
@@ -117,8 +120,9 @@ func (s *scan) excludeOtherWork(ctx context.Context, some []*candidate) error {
 	return err
 }
 
-// findOtherCallers finds the ids of child jobs that have replies or Once keys. A job gets no event but its start, and
-// that of a child has neither, so they are of other jobs.
+// findOtherCallers marks the id of a child job as shared if replies or Once keys are stored under it. A job's only
+// event is its start, and a child's start produces neither a reply nor a key. Any that exist must therefore belong to
+// another job with the same id.
 func (s *scan) findOtherCallers(ctx context.Context, some []*candidate) error {
 	var jobs []string
 	for _, v := range some {
@@ -140,7 +144,7 @@ func (s *scan) findOtherCallers(ctx context.Context, some []*candidate) error {
 	return nil
 }
 
-// findOtherJobs finds the ids whose history has jobs of others.
+// findOtherJobs marks an id as shared if its history has jobs that belong to other work.
 func (s *scan) findOtherJobs(ctx context.Context, some []*candidate) error {
 	jobs, err := s.tables().EarlierJobsAt(ctx, idsOf(some))
 	for _, job := range jobs {
@@ -151,7 +155,8 @@ func (s *scan) findOtherJobs(ctx context.Context, some []*candidate) error {
 	return err
 }
 
-// mayBeJob goes by the definition if this process has it. The row alone does not tell a job from a handler with WithReuse.
+// mayBeJob reports whether r may be a job. It uses the definition if this process has it, because the row alone does
+// not distinguish a job from a handler with WithReuse.
 func (s *scan) mayBeJob(r *row) bool {
 	if rules := s.Rules(r.definition); rules != nil {
 		return rules.Job
@@ -159,7 +164,8 @@ func (s *scan) mayBeJob(r *row) bool {
 	return r.isReusable && !r.isRun
 }
 
-// warnOfReused names the ids at which another execution has replaced a child, since nothing tells what that has left there.
+// warnOfReused reports the ids at which another execution has replaced a child, since nothing shows which data the
+// child has left there.
 func (s *scan) warnOfReused(ctx context.Context) error {
 	for some := range slices.Chunk(s.named, idsAtOnce) {
 		rows, err := s.readRows(ctx, some)
@@ -175,8 +181,8 @@ func (s *scan) warnOfReused(ctx context.Context) error {
 	return nil
 }
 
-// vacate empties the child that is stored at a shared id. Deleting it would take the others' entries of the stream
-// along, and revive their jobs that were cancelled.
+// emptySharedChild removes the data of the child that is stored at a shared id, but leaves its row. Deleting the row
+// would also delete the stream entries of other work, and revive that work's cancelled jobs.
 func (s *scan) emptySharedChild(ctx context.Context, v *candidate) error {
 	var starts int
 	empty := func(c *store.Commit) error {
@@ -187,7 +193,7 @@ func (s *scan) emptySharedChild(ctx context.Context, v *candidate) error {
 		record.End(c.Execution, store.StatusCancelled, record.Deleted, "")
 		tables.Empty(c, v.id)
 		for _, e := range v.events {
-			if e.parent != "" { // it would begin the child anew
+			if e.parent != "" { // this start would begin the child again
 				tables.RemoveEvent(c, v.id, e.Seq)
 				starts++
 			}
@@ -198,7 +204,7 @@ func (s *scan) emptySharedChild(ctx context.Context, v *candidate) error {
 		return s.Store.Update(ctx, v.id, func(c *store.Commit) error { return cmp.Or(overtime.Refusal(ctx), empty(c)) })
 	})
 	switch {
-	case errors.Is(err, store.ErrInvalidData): // only a deletion removes its text
+	case errors.Is(err, store.ErrInvalidData): // only a deletion can remove an unreadable row's text
 		v.shared = false
 	case err != nil && !errors.Is(err, store.ErrNotFound):
 		return err

@@ -7,8 +7,9 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/tables"
 )
 
-// reportSamples says once in a process that the planner's statistics may keep some of what was erased. Only a superuser
-// can remove them. And to gather no more would keep those that are there for ever.
+// reportSamples warns, once per process, that the planner's statistics may contain samples of erased data. Only a
+// superuser can remove them. Turning off their collection would not help, since the existing samples would then stay
+// permanently.
 func (e *Erasure) reportSamples(ctx context.Context) {
 	if e.SamplesReported.Load() {
 		return

@@ -28,7 +28,8 @@ const longestWait = 5 * time.Second
 // WaitLimit bounds the waits of one cancellation. Its cutoff is zero if the caller has no deadline.
 type WaitLimit struct{ cutoff time.Time }
 
-// WaitLimitWithin ends all waits ahead of the context's deadline, so that busy workers do not make the cancellation fail.
+// WaitLimitWithin returns a limit that ends all waits before the context's deadline, so that busy workers do not make
+// the cancellation fail.
 func WaitLimitWithin(ctx context.Context) WaitLimit {
 	deadline, hasDeadline := ctx.Deadline()
 	if !hasDeadline {
@@ -49,7 +50,7 @@ func (p WaitLimit) Deadline() time.Time {
 
 // Tree holds the ancestors of some executions.
 type Tree struct {
-	// Generations has their ids. Each ancestor is in a later generation than its own ancestors.
+	// Generations holds the ancestors' ids. Each ancestor is in a later generation than its own ancestors.
 	Generations [][]string
 
 	waiters map[string][]string
@@ -86,7 +87,7 @@ func (t *Tree) has(id string) bool {
 	return found
 }
 
-// DepthBelow returns the generation of an execution that has these parents and callers.
+// DepthBelow returns the generation of an execution whose parent and callers are waiters.
 func (t *Tree) DepthBelow(waiters []string) (depth int) {
 	for _, id := range waiters {
 		if t.has(id) {
@@ -96,7 +97,7 @@ func (t *Tree) DepthBelow(waiters []string) (depth int) {
 	return depth
 }
 
-// AnyAbove reports whether an execution that has these parents and callers has one of some ids as an ancestor.
+// AnyAbove reports whether any of ids is an ancestor of an execution whose parent and callers are waiters.
 func (t *Tree) AnyAbove(waiters []string, ids map[string]bool) bool {
 	seen := make(map[string]bool) // Runs may call each other.
 	var reaches func(id string) bool

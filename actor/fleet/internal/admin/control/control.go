@@ -1,14 +1,14 @@
 // Package control carries out what operators do to executions and to their events.
 //
-// It does not queue behind the events of an execution. What must hold at once changes the execution itself,
-// so that a handler which runs meanwhile cannot store anything; an event tells its owner, which might go on
-// with what it remembers. Suspend, Resume and Terminate work that way. If only a first event exists so far, they
-// store the execution, which makes that event's commit lose too. Cancel is only an urgent event, since a definition
-// may handle it.
+// Its actions do not queue behind the events of an execution. An action that must take effect at once changes the
+// stored execution, so that a handler which is running cannot commit. It also sends a wake event to the owner, which
+// might otherwise continue with the state that it has in memory. Suspend, Resume and Terminate work this way. If only a
+// first event exists so far, they store the execution, which makes that event's commit fail too. Cancel is only an
+// urgent event, since a definition may handle it.
 //
 // Writes go through package overtime, which decides what happens to a change when its caller gives up.
 //
-// Methods that fleet.Fleet has too are described there.
+// Methods that also exist on fleet.Fleet are documented there.
 package control
 
 import (
@@ -31,14 +31,14 @@ import (
 	"github.com/quorate/quorate/store/coordination"
 )
 
-// Operator acts through one process.
+// Operator carries out operators' actions through one process.
 type Operator struct {
 	*process.Process
-	// SparesFailedJobs lets a deletion leave the earlier jobs of an id that have failed.
+	// SparesFailedJobs makes a deletion leave the failed jobs in the id's history.
 	SparesFailedJobs bool
 }
 
-// Terminate ends an execution.
+// Terminate ends an execution at once, even if it cannot be read.
 func (o Operator) Terminate(ctx context.Context, id string) error {
 	return o.retryConflicts(ctx, func() error {
 		err := o.changeOrCreate(ctx, id, lifecycle.Terminate)
@@ -58,12 +58,12 @@ func (o Operator) Terminate(ctx context.Context, id string) error {
 	})
 }
 
-// Suspend holds an execution.
+// Suspend stops an execution from handling events until it is resumed.
 func (o Operator) Suspend(ctx context.Context, id string) error {
 	return o.retryConflicts(ctx, func() error { return o.changeOrCreate(ctx, id, lifecycle.Suspend) })
 }
 
-// Resume lets an execution go on.
+// Resume lets a suspended or halted execution continue, or retries an event that is in backoff.
 func (o Operator) Resume(ctx context.Context, id string) error {
 	// An execution that cannot be loaded here is left to change, which loads it again.
 	if x, err := o.Store.Load(ctx, id).Await(ctx); err == nil {
@@ -77,8 +77,8 @@ func (o Operator) Resume(ctx context.Context, id string) error {
 	return o.resumeByID(ctx, id)
 }
 
-// resumeUnfinished lets x go on, and tells it of the ends that it has missed. Going through all children of a large
-// family takes long, so neither the lifting of a suspension nor a retry waits for that.
+// resumeUnfinished lets x continue, and sends it the ends of children that it has missed. Checking all children of a
+// large family takes long, so neither the lifting of a suspension nor a retry waits for the full check.
 func (o Operator) resumeUnfinished(ctx context.Context, x *store.Execution) error {
 	if x.Status == store.StatusSuspended {
 		if err := o.reportOldestEnds(ctx, x); err != nil {
@@ -92,7 +92,7 @@ func (o Operator) resumeUnfinished(ctx context.Context, x *store.Execution) erro
 	return o.reportAllEnds(ctx, x)
 }
 
-// replayOrResume replays the event that has parked the run x, or else resumes it.
+// replayOrResume replays the event that has parked the run x. If there is none, it resumes x.
 func (o Operator) replayOrResume(ctx context.Context, x *store.Execution) error {
 	if replayed, err := o.replayRun(ctx, x); replayed || err != nil {
 		return err
@@ -115,7 +115,8 @@ func (o Operator) resumeByID(ctx context.Context, id string) error {
 	return o.Wake(ctx, first.DefinitionID, id)
 }
 
-// hurry has the event tried now that begins the next run. That run is not stored, since the event may yet come to nothing.
+// wakeForNextRun makes the owner try, without further delay, the event that begins the next run of a finished id. It
+// does not store that run, since the event may still turn out to begin nothing.
 func (o Operator) wakeForNextRun(ctx context.Context, target *lifecycle.Target) error {
 	decision, err := o.decideAction(ctx, lifecycle.Resume, target)
 	if decision != lifecycle.ChangeNextRun {
@@ -170,16 +171,17 @@ func (o Operator) change(ctx context.Context, id string, in lifecycle.Input) err
 	return err
 }
 
-// reportReplaced follows a change that has put the next run of an id in place of a finished one that is not kept.
-// Users know that the next end replaces it, but do not expect that of a suspension.
+// reportReplaced is called when a change has replaced a finished run, without adding it to the history, by the next run
+// of its id. It warns if the change was a suspension. Users know that the next end replaces the record, but do not
+// expect a suspension to.
 func (o Operator) reportReplaced(id string, in lifecycle.Input) {
 	if in == lifecycle.Suspend {
 		o.Log.Warn("fleet: suspending the work that waits at this id has replaced the record of the job or run that had finished there", "execution", id)
 	}
 }
 
-// changeOrCreate is change, but stores a new execution if there is only an event for it so far.
-// The commit of that event's handler then loses, or this one does.
+// changeOrCreate is like change, but stores a new execution if only an event exists for it so far. Then either this
+// commit or the commit of that event's handler fails with a conflict.
 func (o Operator) changeOrCreate(ctx context.Context, id string, in lifecycle.Input) error {
 	release := hidden.Of(o.Store.Sync()).PreemptLockWaits(id)
 	defer release()
@@ -200,7 +202,8 @@ func (o Operator) changeOrCreate(ctx context.Context, id string, in lifecycle.In
 	return o.commitStep(ctx, o.apply(ctx, x, in, first))
 }
 
-// apply returns the step that carries out the verdict on an input, and tells the owner. first is as for terminate.
+// apply returns the step that carries out the lifecycle's verdict on an input, and wakes the owner. first is the event
+// that would begin the execution, or nil if that is not known.
 func (o Operator) apply(ctx context.Context, x *store.Execution, in lifecycle.Input, first *store.InboxEntry) *effects.Step {
 	s := effects.New(ctx, o.Store.Sync(), x)
 	switch lifecycle.On(in, x) {
@@ -234,8 +237,8 @@ func (o Operator) Deliver(ctx context.Context, sends ...store.Send) error {
 	return overtime.Submit(ctx, func() *actor.DoneFuture { return o.Store.Send(ctx, sends...) })
 }
 
-// retryConflicts calls do until it meets no conflict, within the store's time limit. A second time
-// it must do no harm.
+// retryConflicts calls do again after each conflict, until the store's time limit has passed. It does not retry a
+// refusal or [store.ErrGone]. do must be safe to repeat.
 func (o Operator) retryConflicts(ctx context.Context, do func() error) error {
 	pause, began := retry.Pauses(), time.Now()
 	for {
@@ -250,14 +253,14 @@ func (o Operator) retryConflicts(ctx context.Context, do func() error) error {
 	}
 }
 
-// untilKnown makes a write of a change, and repeats it a few times if it is not known whether it has worked. A second
-// time it must change nothing.
+// untilKnown makes one write of a change, and repeats it a few times while its outcome is unknown. do must be
+// idempotent.
 func untilKnown(ctx context.Context, do func() error) error {
 	return overtime.Write(ctx, func() error { return repeatWhileUnknown(ctx, do) })
 }
 
-// deleteUntilKnown is untilKnown for the store's deletions, which read before they write. So the first attempt gets no
-// overtime. If it is broken off with an unknown outcome, the repetition settles that.
+// deleteUntilKnown is untilKnown for the store's deletions. They read before they write, so the first attempt gets no
+// overtime. If that attempt is interrupted with an unknown outcome, the repetition determines the outcome.
 func deleteUntilKnown(ctx context.Context, remove func(context.Context) error) error {
 	ofAttempt := overtime.OnlyForFollowUp(ctx)
 	return untilKnown(ctx, func() error {
@@ -270,7 +273,7 @@ func deleteUntilKnown(ctx context.Context, remove func(context.Context) error) e
 func repeatWhileUnknown(ctx context.Context, do func() error) error {
 	err := do()
 	for pause := 100 * time.Millisecond; errors.Is(err, store.ErrOutcomeUnknown) && pause < 5*time.Second && retry.Sleep(ctx, pause); pause *= 2 {
-		// A request that was not taken, or was broken off, says nothing about the one before.
+		// A request that was not accepted, or was interrupted, says nothing about the previous one.
 		again := do()
 		wasBrokenOff := again != nil && ctx.Err() != nil
 		if !errors.Is(again, store.ErrUnavailable) && !wasBrokenOff {
@@ -280,7 +283,7 @@ func repeatWhileUnknown(ctx context.Context, do func() error) error {
 	return err
 }
 
-// addWake lets a step tell the owner of its execution.
+// addWake adds to s a wake event for the owner of its execution, if one is needed.
 func (o Operator) addWake(ctx context.Context, s *effects.Step) error {
 	definition := s.Commit.Execution.DefinitionID
 	rule := o.needsWake
@@ -294,11 +297,11 @@ func (o Operator) addWake(ctx context.Context, s *effects.Step) error {
 	return err
 }
 
-// isLiveRun reports whether a wake event gives an execution a turn. Nothing else may ever do so, so it is woken even if no
-// worker runs now.
+// isLiveRun reports whether x is a running workflow run, which gets a turn from a wake event. No other event may ever
+// give it a turn, so it is woken even if no worker runs now.
 func isLiveRun(x *store.Execution) bool { return record.IsRun(x) && x.Status == store.StatusRunning }
 
-// needsWakeOrTurn is needsWake for an execution that is not at hand, and may be such a run.
+// needsWakeOrTurn is like needsWake, but also loads the execution and returns true for a live run: see isLiveRun.
 func (o Operator) needsWakeOrTurn(ctx context.Context, definition, id string) (bool, error) {
 	if needed, err := o.needsWake(ctx, definition, id); needed || err != nil {
 		return needed, err
@@ -310,8 +313,8 @@ func (o Operator) needsWakeOrTurn(ctx context.Context, definition, id string) (b
 	return err == nil && x.DefinitionID == definition && isLiveRun(x), err
 }
 
-// needsWake reports whether anybody has to hear that an execution has changed. A wake event would stay
-// for ever where its definition is another service's, or retired.
+// needsWake reports whether an owner must be notified that an execution has changed. If the definition is retired or
+// belongs to another service, a wake event would stay in the inbox forever.
 func (o Operator) needsWake(ctx context.Context, definition, id string) (bool, error) {
 	if isServed, err := o.isServed(ctx, definition); isServed || err != nil {
 		return isServed, err
@@ -319,7 +322,7 @@ func (o Operator) needsWake(ctx context.Context, definition, id string) (bool, e
 	return o.EventsOf(definition, id).MayBeDue(ctx)
 }
 
-// isServed reports whether a process runs a definition, or this one has it.
+// isServed reports whether a definition has workers, or is defined in this process.
 func (o Operator) isServed(ctx context.Context, definition string) (bool, error) {
 	if o.Defines(definition) {
 		return true, nil

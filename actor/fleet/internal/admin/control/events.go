@@ -21,7 +21,8 @@ import (
 // Replay lets parked events be handled again.
 func (o Operator) Replay(ctx context.Context, seqs ...int64) error { return o.replay(ctx, seqs, nil) }
 
-// replay is Replay. If refused is not nil, it leaves the events that no handler would get, and notes them there.
+// replay implements Replay. If refused is not nil, events that no handler would get stay parked, and are added to
+// refused.
 func (o Operator) replay(ctx context.Context, seqs []int64, refused Refusals) error {
 	return o.changeInParts(ctx, seqs, func(ctx context.Context, waiting, parked []store.InboxEntry) error {
 		if err := o.notifyOwners(ctx, waiting, func([]int64) record.Wake { return record.Wake{} }); err != nil {
@@ -29,7 +30,7 @@ func (o Operator) replay(ctx context.Context, seqs []int64, refused Refusals) er
 		}
 		var kept []int64
 		err := o.retryConflicts(ctx, func() (err error) {
-			kept, err = o.dropObsolete(ctx, parked, refused) // one that was parked since has had its attempt, and is not replayed unseen
+			kept, err = o.dropObsolete(ctx, parked, refused) // an event parked since the read has had its attempt, and is not replayed
 			return err
 		})
 		if err != nil {
@@ -42,13 +43,13 @@ func (o Operator) replay(ctx context.Context, seqs []int64, refused Refusals) er
 	})
 }
 
-// classifyParked returns the numbers of the parked events that can be replayed, and the events of runs that are over. Those are bound
-// to their executions. refused is as for replay.
+// classifyParked returns the sequence numbers of the parked events that can be replayed, and the obsolete events, whose
+// runs are over. Each obsolete event is bound to the execution by which it was judged. refused is as for replay.
 func (o Operator) classifyParked(ctx context.Context, parked []store.InboxEntry, refused Refusals) (kept []int64, obsolete []*store.InboxEntry, _ error) {
 	for i, load := range o.loadAll(ctx, parked) {
 		e := &parked[i]
 		over, err := o.endedRunOf(ctx, load, e)
-		stored, _ := load.Await(ctx) // endedRunOf has judged the error
+		stored, _ := load.Await(ctx) // endedRunOf has checked the error
 		switch tooLate := o.whyTooLate(stored, e); {
 		case err != nil:
 			return nil, nil, err
@@ -65,7 +66,8 @@ func (o Operator) classifyParked(ctx context.Context, parked []store.InboxEntry,
 	return kept, obsolete, nil
 }
 
-// dropObsolete removes the parked events of runs that are over, while their numbers and names still tell. It returns those to replay.
+// dropObsolete removes the parked events of runs that are over, and returns the sequence numbers of the events to
+// replay. It must run before the replay, while an event's number and id still show which run it belongs to.
 func (o Operator) dropObsolete(ctx context.Context, parked []store.InboxEntry, refused Refusals) ([]int64, error) {
 	kept, gone, err := o.classifyParked(ctx, parked, refused)
 	if err != nil || len(gone) == 0 {
@@ -102,7 +104,7 @@ func (o Operator) endedRunOf(ctx context.Context, load *actor.Future[*store.Exec
 	return x, nil
 }
 
-// dropAsDiscarded removes events, and tells the callers among their senders.
+// dropAsDiscarded removes events, and replies to each call among them that it was discarded.
 func (o Operator) dropAsDiscarded(ctx context.Context, events []*store.InboxEntry) error {
 	var answers []store.Reply
 	for _, e := range events {
@@ -126,7 +128,7 @@ func (o Operator) discardAll(ctx context.Context, waiting, parked []store.InboxE
 	return o.discard(ctx, waiting, parked, func(*store.InboxEntry, *store.Execution) bool { return true }, hasOwner)
 }
 
-// withOwners returns the numbers of those waiting events that a worker may hold in memory.
+// withOwners returns, by sequence number, whether a worker may hold each waiting event in memory.
 func (o Operator) withOwners(ctx context.Context, waiting []store.InboxEntry) (map[int64]bool, error) {
 	hasOwner, isServed := make(map[int64]bool), make(map[string]bool)
 	for _, e := range waiting {
@@ -142,11 +144,12 @@ func (o Operator) withOwners(ctx context.Context, waiting []store.InboxEntry) (m
 	return hasOwner, nil
 }
 
-// DiscardRule judges an event by what is stored under its id. x has no version if nothing is.
+// DiscardRule reports whether e may be discarded, given the execution x at its id. If nothing is stored, x has version
+// 0.
 type DiscardRule func(e *store.InboxEntry, x *store.Execution) bool
 
-// DiscardIf removes those of the events that may go, each only while its execution is as it was judged. An event stays if
-// its execution cannot be read.
+// DiscardIf removes the events that mayDiscard accepts. An event is removed only if its execution is unchanged since
+// that decision. It stays if its execution cannot be read.
 func (o Operator) DiscardIf(ctx context.Context, seqs []int64, mayDiscard DiscardRule) error {
 	return o.retryConflicts(ctx, func() error {
 		return o.inParts(ctx, seqs, func(waiting, parked []store.InboxEntry) (err error) {
@@ -156,12 +159,12 @@ func (o Operator) DiscardIf(ctx context.Context, seqs []int64, mayDiscard Discar
 			if parked, err = o.decide(ctx, parked, mayDiscard); err != nil {
 				return err
 			}
-			return o.discard(ctx, waiting, parked, mayDiscard, nil) // No owner may hear of a drop that can be skipped.
+			return o.discard(ctx, waiting, parked, mayDiscard, nil) // This drop may be skipped, so it must not notify owners itself.
 		})
 	})
 }
 
-// decide returns the events that may go, bound to the executions that have said so.
+// decide returns the events that mayDiscard accepts, each bound to the execution by which it was judged.
 func (o Operator) decide(ctx context.Context, events []store.InboxEntry, mayDiscard DiscardRule) (going []store.InboxEntry, _ error) {
 	for i, load := range o.loadAll(ctx, events) {
 		e := &events[i]
@@ -181,8 +184,9 @@ func (o Operator) decide(ctx context.Context, events []store.InboxEntry, mayDisc
 	return going, nil
 }
 
-// discard removes events, and tells all who wait for them. It fails with a conflict if one has stayed for its execution's sake.
-// The owners of the events in hasOwner are told by the drop itself, and all others afterwards.
+// discard removes events, and notifies everything that waits for them. It returns a conflict if an event has stayed
+// because its execution has changed. The owners of the events in hasOwner are woken by the removal itself, and all
+// other owners afterwards.
 func (o Operator) discard(ctx context.Context, waiting, parked []store.InboxEntry, mayDiscard DiscardRule, hasOwner map[int64]bool) error {
 	var all []*store.InboxEntry
 	var answers []store.Reply
@@ -206,7 +210,7 @@ func (o Operator) discard(ctx context.Context, waiting, parked []store.InboxEntr
 		return dropped
 	}
 	stayed := make(map[int64]bool)
-	if dropped != nil { // The store does not tell which have stayed, if any.
+	if dropped != nil { // The store does not report which events have stayed, if any.
 		err := o.inParts(ctx, process.Seqs(all), func(waiting, parked []store.InboxEntry) error {
 			for _, e := range slices.Concat(waiting, parked) {
 				stayed[e.Seq] = true
@@ -225,10 +229,10 @@ func (o Operator) discard(ctx context.Context, waiting, parked []store.InboxEntr
 	return err
 }
 
-// notifyOfDiscard wakes the owners of events that are gone.
+// notifyOfDiscard wakes the owners of discarded events.
 func (o Operator) notifyOfDiscard(ctx context.Context, waiting, parked []store.InboxEntry) error {
 	discarded := func(seqs []int64) record.Wake { return record.Wake{Discarded: seqs} }
-	// A placeholder would stay queued for ever, so its owner is woken even if no worker runs now.
+	// A placeholder would stay queued forever, so its owner is woken even if no worker runs now.
 	orphaning := o.ofPlaceholders(ctx, slices.Concat(waiting, parked))
 	if err := o.wakeIf(ctx, alwaysNeeded, orphaning, discarded); err != nil {
 		return err
@@ -241,8 +245,8 @@ func (o Operator) notifyOfDiscard(ctx context.Context, waiting, parked []store.I
 
 func alwaysNeeded(context.Context, string, string) (bool, error) { return true, nil }
 
-// ofPlaceholders returns the events whose executions are stored, run and have not begun. Without those events,
-// their owners may have to remove them.
+// ofPlaceholders returns the events whose executions are placeholders: stored and not suspended, but not yet begun.
+// Once these events are gone, the owners may have to remove the executions.
 func (o Operator) ofPlaceholders(ctx context.Context, events []store.InboxEntry) (some []store.InboxEntry) {
 	for i, load := range o.loadAll(ctx, events) {
 		if x, err := load.Await(ctx); err == nil && mayBeLeftEmpty(x) {
@@ -262,8 +266,8 @@ func (o Operator) loadAll(ctx context.Context, events []store.InboxEntry) []*act
 	return process.LoadAll(ctx, o.Store, events, func(e store.InboxEntry) string { return e.ExecutionID })
 }
 
-// discardForChild removes the start or the end of a child with a commit that keeps the parent from
-// waiting for it. Where none is needed, it leaves the event.
+// discardForChild removes the start or the end of a child, in a commit that stops the parent from waiting for the
+// child. If no such commit is needed, it leaves the event in the inbox.
 func (o Operator) discardForChild(ctx context.Context, e *store.InboxEntry, mayDiscard DiscardRule) error {
 	x, err := o.Store.Load(ctx, e.ExecutionID).Await(ctx)
 	switch {
@@ -285,7 +289,7 @@ func (o Operator) discardForChild(ctx context.Context, e *store.InboxEntry, mayD
 	return o.discardEnd(ctx, x, e)
 }
 
-// discardStart removes the start of a child, and tells its parent. x is the execution that has the child's id.
+// discardStart removes the start of a child, and notifies its parent. x is the execution at the child's id.
 func (o Operator) discardStart(ctx context.Context, x *store.Execution, start *store.InboxEntry) error {
 	s := effects.New(ctx, o.Store.Sync(), x)
 	hadParent := x.ParentID != ""
@@ -326,7 +330,7 @@ func (o Operator) discardEnd(ctx context.Context, parent *store.Execution, end *
 	return o.commitStep(ctx, s)
 }
 
-// discardTick replaces a pending tick with the next. It leaves other events alone.
+// discardTick replaces a pending tick with the next one. It does nothing for other events.
 func (o Operator) discardTick(ctx context.Context, e *store.InboxEntry) error {
 	err := o.retryConflicts(ctx, func() error {
 		s, err := o.SkipTick(ctx, e)
@@ -342,8 +346,8 @@ func (o Operator) discardTick(ctx context.Context, e *store.InboxEntry) error {
 	return err
 }
 
-// SkipTick returns a step that lets a schedule go on without its tick e, or nil if none is needed. The
-// ticks that have passed since e was set become one.
+// SkipTick returns a step that continues a schedule without its tick e, or nil if no step is needed. The ticks that
+// have fallen due since e was set are merged into one.
 func (o Operator) SkipTick(ctx context.Context, e *store.InboxEntry) (*effects.Step, error) {
 	if !record.IsTick(&e.Event) {
 		return nil, nil
@@ -364,8 +368,8 @@ func (o Operator) SkipTick(ctx context.Context, e *store.InboxEntry) (*effects.S
 	return s, s.Err
 }
 
-// notifyOwners wakes the executions that events are for, with data that follows from the numbers of their
-// events.
+// notifyOwners wakes the executions to which events are addressed. data returns the content of each wake event, given
+// the sequence numbers of that execution's events.
 func (o Operator) notifyOwners(ctx context.Context, events []store.InboxEntry, data func(seqs []int64) record.Wake) error {
 	return o.wakeIf(ctx, o.needsWakeOrTurn, events, data)
 }
@@ -386,7 +390,7 @@ func (o Operator) wakeIf(ctx context.Context, needsWake wakeRule, events []store
 	for of := range seqs {
 		if !needed[of[0]] {
 			needs, err := needsWake(ctx, of[0], of[1])
-			needed[of[0]] = needs || err != nil // one too many does less harm than one too few
+			needed[of[0]] = needs || err != nil // a needless wake does less harm than a missing one
 		}
 		if needed[of[0]] {
 			woken = append(woken, of)
@@ -417,14 +421,14 @@ func (o Operator) changeInParts(ctx context.Context, seqs []int64, do func(ctx c
 
 const eventsPerPart = 500
 
-// inParts reads events and hands them to do, some at a time, so that none of its transactions is long.
+// inParts reads the events with seqs and passes them to do in parts, so that no transaction is long.
 func (o Operator) inParts(ctx context.Context, seqs []int64, do func(waiting, parked []store.InboxEntry) error) error {
 	n := 0
 	for part := range slices.Chunk(seqs, eventsPerPart) {
 		waiting, err := o.Entries(ctx, part, false)
 		var parked []store.InboxEntry
 		if err == nil {
-			parked, err = o.Entries(ctx, part, true) // second, so that one which is parked meanwhile is not missed
+			parked, err = o.Entries(ctx, part, true) // read second, so that an event parked meanwhile is not missed
 		}
 		if err == nil {
 			err = do(waiting, parked)

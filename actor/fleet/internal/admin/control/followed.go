@@ -46,8 +46,9 @@ func (o Operator) Identify(ctx context.Context, id string) (who stream.Identity,
 	return who, nil
 }
 
-// latestJob returns the start of the due job that was sent last, or else that of the job which is due first, or else the last parked
-// one. A unique start may be merged into an earlier one, and then never runs under its own key.
+// latestJob returns the start of the due job that was sent last. If none is due, it returns the start that is due
+// first, or else the last parked one. Unique starts do not count as due, because one may be merged into an earlier
+// start, and then never runs under its own key.
 func latestJob(starts []store.InboxEntry) store.InboxEntry {
 	waiting := slices.DeleteFunc(slices.Clone(starts), func(e store.InboxEntry) bool { return e.Parked })
 	if len(waiting) == 0 {
@@ -61,7 +62,8 @@ func latestJob(starts []store.InboxEntry) store.InboxEntry {
 	return slices.MinFunc(waiting, func(a, b store.InboxEntry) int { return a.At.Compare(b.At) })
 }
 
-// startsAndStored reads in this order, so that a job which ends meanwhile is in one of the two. x is nil if nothing is stored.
+// startsAndStored returns the starts that wait at an id, and its execution or nil. It reads the starts first, so that a
+// job which ends meanwhile is in one of the two results.
 func (o Operator) startsAndStored(ctx context.Context, id string) (starts []store.InboxEntry, x *store.Execution, err error) {
 	if starts, err = o.EventsOf("", id).Starts(ctx); err != nil {
 		return nil, nil, err
@@ -123,7 +125,8 @@ func (o Operator) EndOfJob(ctx context.Context, id, key string) (*store.Executio
 	return nil, stream.ErrGap
 }
 
-// standstillOfJob is [Operator.Standstill] for the job of a start. Another job that is parked holds it up only by a halt. x may be nil.
+// standstillOfJob is [Operator.Standstill] for the job of one start. Another parked job blocks this job only if it has
+// halted the id. x may be nil.
 func (o Operator) standstillOfJob(ctx context.Context, x *store.Execution, start *store.InboxEntry) error {
 	if x != nil && record.PhaseOf(x) == record.Halted {
 		return o.Standstill(ctx, x.ID)

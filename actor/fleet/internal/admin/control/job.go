@@ -13,9 +13,11 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// An operator who ends a job, or stores the next one in its place, keeps of it what a worker would.
+// When an operator ends a job, or stores the next job in its place, the same record of the job is stored as a worker
+// would store.
 
-// kindOf goes by the definition if this process has it, and otherwise by what its workers have posted.
+// kindOf returns the kind of a definition. It uses the definition if this process has it, and otherwise what the
+// definition's workers have posted.
 func (o Operator) kindOf(ctx context.Context, definition string) (cleanup.Kind, error) {
 	if rules := o.Rules(definition); rules != nil {
 		return cleanup.Kind{IsJob: rules.Job, History: rules.History, Unrecorded: rules.Unrecorded}, nil
@@ -23,7 +25,8 @@ func (o Operator) kindOf(ctx context.Context, definition string) (cleanup.Kind, 
 	return cleanup.KindOf(ctx, o.Store.Sync(), definition)
 }
 
-// addReplacedToHistory lets a step that stores the next job of an id keep the finished one. stored may be nil.
+// addReplacedToHistory makes s, which stores the next job of an id, add the finished job to the id's history. It
+// reports whether the history retains that job. stored may be nil.
 func (o Operator) addReplacedToHistory(ctx context.Context, s *effects.Step, stored *store.Execution) (isKept bool) {
 	if stored == nil || !record.HasEndedAsJob(stored) {
 		return false
@@ -54,8 +57,8 @@ func (o Operator) deleteOutlived(ctx context.Context, id string) (found bool, _ 
 	return true, nil
 }
 
-// terminate ends the execution of a step, and lets a job keep its start. first is the event that would begin the execution, or nil
-// if that is not known.
+// terminate ends the execution of s. For a job, it also stores the job's record. first is the event that would begin
+// the execution, or nil if that is not known.
 func (o Operator) terminate(ctx context.Context, s *effects.Step, first *store.InboxEntry) {
 	x := s.Commit.Execution
 	var kind cleanup.Kind
@@ -76,7 +79,7 @@ func (o Operator) terminate(ctx context.Context, s *effects.Step, first *store.I
 	s.Ended()
 }
 
-// storeJobRecord lets an execution that an operator has ended keep its start.
+// storeJobRecord stores in x the record of the job that start would have run, and that an operator has ended.
 func (o Operator) storeJobRecord(x *store.Execution, kind cleanup.Kind, start *store.InboxEntry) {
 	end := lifecycle.EndOfJob(x, start)
 	end.WithoutInput, end.WithKey = kind.Unrecorded, record.IsRetainedIfCancelled(&start.Event, kind.History)

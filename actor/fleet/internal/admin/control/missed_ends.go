@@ -18,10 +18,11 @@ import (
 // CheckedChildren is how many of the oldest running children are checked at a time.
 const CheckedChildren = 10
 
-// childPage is how many children share their requests when all of a family are checked.
+// childPage is how many children are checked per request when a whole family is checked.
 const childPage = 500
 
-// reportOldestEnds sends a parent the ends that it has missed, until it meets [CheckedChildren] children without one.
+// reportOldestEnds sends a parent the ends that it has missed of its oldest children. It stops at the first batch of
+// [CheckedChildren] children without a missed end.
 func (o Operator) reportOldestEnds(ctx context.Context, x *store.Execution) error {
 	s := effects.New(ctx, o.Store.Sync(), x)
 	for after := int64(0); s.Running() > 0; {
@@ -43,8 +44,8 @@ func (o Operator) reportOldestEnds(ctx context.Context, x *store.Execution) erro
 	return nil
 }
 
-// reportAllEnds sends a parent all the ends that it has missed. Shared requests rule out the children that run, are
-// queued or have reported, so only the few others take requests of their own.
+// reportAllEnds sends a parent all the ends that it has missed. Batched requests rule out the children that are
+// running, are queued or have reported, so only the few others need requests of their own.
 func (o Operator) reportAllEnds(ctx context.Context, x *store.Execution) error {
 	s := effects.New(ctx, o.Store.Sync(), x)
 	if s.Running() == 0 {
@@ -129,7 +130,7 @@ func (o Operator) visitEventsOf(ctx context.Context, definition string, ids []st
 	return o.VisitEntries(ctx, refs, visit)
 }
 
-// reportEnd sends a parent the end of one child, if it has missed that.
+// reportEnd sends the parent x the end of one child, if x has missed it.
 func (o Operator) reportEnd(ctx context.Context, x *store.Execution, child store.ChildRow) error {
 	ends, err := o.Unreported(ctx, x, []store.ChildRow{child})
 	if len(ends) == 0 {
@@ -148,7 +149,7 @@ func (o Operator) reportEnd(ctx context.Context, x *store.Execution, child store
 	return o.sendEnd(ctx, x, ends[0])
 }
 
-// sendEnd tells a parent of the end of a child. The parent ignores an end that it knows by then.
+// sendEnd sends the parent x the end of a child. The parent ignores an end that it already knows.
 func (o Operator) sendEnd(ctx context.Context, x *store.Execution, end record.Child) error {
 	return overtime.Submit(ctx, func() *actor.DoneFuture {
 		return o.Send(ctx, time.Time{}, "", x.DefinitionID, x.ID, record.ChildPrefix+end.Definition, end)

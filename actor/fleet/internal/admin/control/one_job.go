@@ -17,9 +17,9 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// This file has what is done to single jobs. It leaves the others that wait at their ids alone.
+// This file has the actions on single jobs. They do not affect the other jobs that wait at the same id.
 
-// RunNow makes events due that were sent for later, or that their handler has put off.
+// RunNow makes events due now that were sent for later, or that their handler has postponed.
 func (o Operator) RunNow(ctx context.Context, seqs ...int64) error {
 	return o.changeInParts(ctx, seqs, func(ctx context.Context, waiting, _ []store.InboxEntry) error {
 		now := time.Now()
@@ -47,13 +47,13 @@ func (o Operator) RunNow(ctx context.Context, seqs ...int64) error {
 	})
 }
 
-// Definition is what an operator can know of one.
+// Definition is what an operator can find out about a definition, even if this process lacks it.
 type Definition struct {
 	cleanup.Kind
 	HasWorkers, IsPaused bool
 }
 
-// DefinitionOf reads that.
+// DefinitionOf reads the kind and the current state of a definition.
 func (o Operator) DefinitionOf(ctx context.Context, name string) (d Definition, err error) {
 	if d.Kind, err = o.kindOf(ctx, name); err != nil {
 		return d, err
@@ -67,8 +67,8 @@ func (o Operator) DefinitionOf(ctx context.Context, name string) (d Definition, 
 	return d, err
 }
 
-// CancelJob ends the job of a start as cancelled, and removes the start. If a worker has the job in its function, either that
-// commit or this one loses.
+// CancelJob ends the job of a start as cancelled, and removes the start. If a worker is running the job, either the
+// worker's commit or this one fails with a conflict.
 func (o Operator) CancelJob(ctx context.Context, d Definition, start *store.InboxEntry) error {
 	stored, err := o.loadOrNil(ctx, start.ExecutionID)
 	if err != nil {
@@ -98,22 +98,24 @@ func (o Operator) CancelJob(ctx context.Context, d Definition, start *store.Inbo
 	return o.commitStep(ctx, s)
 }
 
-// TerminateUnstarted terminates all that waits at the id of a start, which need not be a job's. stored is what the id had when nothing had
-// begun there, or nil. If that has changed, the error is a conflict.
+// TerminateUnstarted terminates all work that waits at the id of start, which need not be the start of a job. stored is
+// the id's execution from when nothing had begun there, or nil. If the execution has changed since, the error is a
+// conflict.
 func (o Operator) TerminateUnstarted(ctx context.Context, stored *store.Execution, start *store.InboxEntry) error {
 	s := o.apply(ctx, (&queued.Execution{Stored: stored, First: start}).Next(), lifecycle.Terminate, start)
 	o.addReplacedToHistory(ctx, s, stored)
 	return o.commitStep(ctx, s)
 }
 
-// belongsToOtherWork reports whether the execution at the id of a start stands for other work, which the end of that job must not end.
+// belongsToOtherWork reports whether x, the execution at the id of start, represents other work. Ending the job of
+// start must then not end x.
 func belongsToOtherWork(x *store.Execution, start *store.InboxEntry) bool {
 	isHaltedByOther := record.PhaseOf(x) == record.Halted && !record.IsHaltedBy(x, start)
 	return !lifecycle.MayHoldWorkOf(start.DefinitionID, x) || isHaltedByOther || record.StartsOtherJob(x, start)
 }
 
-// DeleteJob removes a finished job with the earlier ones of its id. Unlike [Operator.Delete] it does not search the backlog, so it
-// is only for an id that has withdrawn no events.
+// DeleteJob removes a finished job with the earlier jobs of its id. Unlike [Operator.Delete] it does not search the
+// backlog, so it must be used only for an id without cancelled events.
 func (o Operator) DeleteJob(ctx context.Context, x *store.Execution) error {
 	waiting, err := jobrows.StatesAt(ctx, o.Store.Sync(), []string{x.ID})
 	if err != nil {

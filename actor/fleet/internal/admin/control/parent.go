@@ -17,10 +17,10 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// A child learns of its parent from its first event. This file sees to it that the parent hears of
-// the end also if that event is never handled.
+// A child learns of its parent from its first event. This file ensures that the parent receives the child's end even if
+// that event is never handled.
 
-// FindParent gives an execution its parent if its Start event is parked.
+// FindParent sets the parent of x from its start event, if that event is parked.
 func (o Operator) FindParent(ctx context.Context, x *store.Execution) error {
 	prefix, mayBeSpawned := ids.Cut(x.ID)
 	if x.ParentID != "" || !mayBeSpawned {
@@ -35,8 +35,8 @@ func (o Operator) FindParent(ctx context.Context, x *store.Execution) error {
 	return err
 }
 
-// Delete removes an execution, and tells its parent if that has not been done. With onlyOver it is a
-// conflict if the execution has not finished, or an event waits that begins its next run.
+// Delete removes an execution, and notifies its parent unless that has been done. If onlyOver is true, it returns a
+// conflict if the execution has not finished, or if an event waits that begins its next run.
 func (o Operator) Delete(ctx context.Context, it store.Summary, onlyOver bool) error {
 	x, err := o.Store.Load(ctx, it.ID).Await(ctx)
 	if errors.Is(err, store.ErrNotFound) && !o.SparesFailedJobs {
@@ -97,8 +97,8 @@ func (o Operator) Delete(ctx context.Context, it store.Summary, onlyOver bool) e
 	return nil
 }
 
-// deletionNotices returns the events for those who wait for e, which is deleted with x: a run that has called, or a
-// parent that has chosen the id for another child.
+// deletionNotices returns the events that notify whoever waits for e, which is deleted with x. That is a run that has
+// sent e as a call, or a parent that has chosen the id for another child.
 func (o Operator) deletionNotices(ctx context.Context, x *store.Execution, e *store.InboxEntry) []store.Send {
 	if !record.ClaimsID(x, e) {
 		return replies.LoseCall(&e.Event)
@@ -117,8 +117,8 @@ func (o Operator) mayBeInMemory(ctx context.Context, x *store.Execution) (bool, 
 	return e != nil, err
 }
 
-// Unreported returns the ends of those children for which a parent waits in vain, since they were
-// ended or deleted without the fleet.
+// Unreported returns the ends that the parent x would never receive, because those children were ended or deleted
+// without going through the fleet.
 func (o Operator) Unreported(ctx context.Context, x *store.Execution, running []store.ChildRow) (ends []record.Child, err error) {
 	for _, row := range running {
 		end, ended, err := o.endOf(ctx, &row)

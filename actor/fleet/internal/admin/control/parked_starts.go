@@ -10,8 +10,9 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// removeParkedStarts follows a commit by which an operator has ended the jobs or the run of an id. A worker would remove
-// their parked starts too, but the definition may be paused or have no worker. The end is stored, so an error is only logged.
+// removeParkedStarts removes the parked starts at an id after an operator has ended its jobs or its run. A worker would
+// remove them too, but the definition may be paused or have no worker. The end is already stored, so an error is only
+// logged.
 func (o Operator) removeParkedStarts(ctx context.Context, id string) {
 	if err := o.discardParkedStarts(overtime.Without(ctx), id); err != nil {
 		o.Log.Warn("fleet: the start of a cancelled job may still be parked; discard it", "execution", id, "error", err)

@@ -18,11 +18,12 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// A paused definition has no owner, so a request to cancel would wait for the end of the pause, and its job would show as
-// queued. Cancelling a job runs none of the application's code. So whoever comes first stores what the owner would have:
-// the operator who has asked, or a worker that has the definition. The owner removes the withdrawn events later.
+// A paused definition has no owner, so a request to cancel would wait for the end of the pause, and its job would show
+// as queued. But cancelling a job runs none of the application's code. So the operator who sent the request, or a
+// worker that has the definition, stores what the owner would have stored, whichever comes first. The owner removes the
+// cancelled events later.
 
-// CancelIfPaused carries out the request to cancel that waits at an id, if that is of a paused job.
+// CancelIfPaused carries out the requests to cancel that wait at an id, if the definition is a paused job.
 func (o Operator) CancelIfPaused(ctx context.Context, definition, id string) error {
 	paused, err := o.Paused(ctx)
 	if !slices.Contains(paused, definition) {
@@ -32,7 +33,8 @@ func (o Operator) CancelIfPaused(ctx context.Context, definition, id string) err
 	return err
 }
 
-// CancelPaused does that for the requests behind a number. It returns the number up to which it has dealt with them.
+// CancelPaused carries out the requests to cancel jobs of a paused definition whose sequence numbers are greater than
+// after. It returns the sequence number up to which it has dealt with them.
 func (o Operator) CancelPaused(ctx context.Context, definition string, after int64) (int64, error) {
 	for {
 		ids, last, err := tables.Inbox{Store: o.Store.Sync()}.AskedToCancel(ctx, definition, after)
@@ -46,7 +48,8 @@ func (o Operator) CancelPaused(ctx context.Context, definition string, after int
 	}
 }
 
-// cancelWithoutOwner does nothing while a worker has yet to stop, since a job that still succeeds has to count as done.
+// cancelWithoutOwner carries out the requests to cancel jobs at ids. While a worker has yet to stop, it does nothing
+// and returns true, since a job that still succeeds must count as done.
 func (o Operator) cancelWithoutOwner(ctx context.Context, definition string, ids []string) (hasOwner bool, _ error) {
 	if len(ids) == 0 {
 		return false, nil
@@ -59,14 +62,14 @@ func (o Operator) cancelWithoutOwner(ctx context.Context, definition string, ids
 		return hasOwner, err
 	}
 	var g errgroup.Group
-	g.SetLimit(32) // they share transactions
+	g.SetLimit(32) // concurrent commits share transactions
 	for _, id := range slices.Compact(slices.Sorted(slices.Values(ids))) {
 		g.Go(func() error { return o.carryOutCancels(ctx, o.EventsOf(definition, id), kind) })
 	}
 	return false, g.Wait()
 }
 
-// carryOutCancels takes the requests at one id in their order.
+// carryOutCancels carries out the requests to cancel at one id, in their order.
 func (o Operator) carryOutCancels(ctx context.Context, events lookup.Events, kind cleanup.Kind) error {
 	for tried := int64(0); ; {
 		request, err := events.FindLasting(ctx, lifecycle.IsCancelRequest)
@@ -81,7 +84,8 @@ func (o Operator) carryOutCancels(ctx context.Context, events lookup.Events, kin
 	}
 }
 
-// carryOutCancel leaves to the owner what concerns OnJobFailure, or only one of the jobs at an id.
+// carryOutCancel carries out one request to cancel. It leaves the request to the owner if OnJobFailure is involved, or
+// if the request covers only one of the jobs at the id.
 func (o Operator) carryOutCancel(ctx context.Context, events lookup.Events, kind cleanup.Kind, request *store.InboxEntry) error {
 	if record.HasCancellingParent(&request.Event) {
 		return nil
@@ -97,7 +101,7 @@ func (o Operator) carryOutCancel(ctx context.Context, events lookup.Events, kind
 	switch {
 	case err != nil:
 		return err
-	case start == nil && (stored == nil || stored.Status.Finished()): // It would stand in the way of a later request.
+	case start == nil && (stored == nil || stored.Status.Finished()): // It cancels nothing, and would block a later request.
 		return o.DropFor(ctx, cmp.Or(stored, record.New(events.Definition, events.ID)), []*store.InboxEntry{request}, nil)
 	case start == nil || lifecycle.AwaitsOnFailure(start):
 		return nil
@@ -119,11 +123,11 @@ func (o Operator) carryOutCancel(ctx context.Context, events lookup.Events, kind
 	return nil
 }
 
-// coveredStart returns the first job that a request cancels, or nil. stored may be nil.
+// coveredStart returns the start of the first job that a request cancels, or nil. stored may be nil.
 func coveredStart(ctx context.Context, events lookup.Events, stored *store.Execution, request *store.InboxEntry) (*store.InboxEntry, error) {
 	x := cmp.Or(stored, record.New(events.Definition, events.ID))
 	c := &lifecycle.Cancellation{Request: request, Stored: x, Execution: x}
-	var rules lifecycle.Rules // none of them bears on a start
+	var rules lifecycle.Rules // no rule affects a start
 	isCovered := func(e *store.InboxEntry) bool {
 		return e.Event.Kind == record.StartKind && rules.IsCoveredCreator(c, record.SnapshotOf(&request.Event), e)
 	}

@@ -10,21 +10,22 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// RunNow is the plan to run a periodic job beside its schedule.
+// RunNow is the plan to run a periodic job once, outside its schedule.
 type RunNow struct {
-	// retries tells that a tick waits for another attempt. A further one would wait behind it, so that one is tried instead.
+	// retries is true if a tick waits for another attempt. A new tick would wait behind it, so that tick is retried
+	// instead.
 	retries bool
-	// hasParked tells that an earlier tick is parked, which a further one does not repeat.
+	// hasParked is true if an earlier tick is parked. A new tick does not repeat it.
 	hasParked bool
-	// hasWorkers tells that a process runs the job.
+	// hasWorkers is true if a process runs the job.
 	hasWorkers bool
 
 	operator           Operator
 	definition, workID string
 }
 
-// PlanRunNow changes nothing. Its error matches [store.ErrNotFound] if the definition is no periodic job, and
-// [store.ErrConflict] if that is held.
+// PlanRunNow returns the plan, and changes nothing. Its error matches [store.ErrNotFound] if the definition is not a
+// periodic job, and [store.ErrConflict] if the job is paused or suspended.
 func (o Operator) PlanRunNow(ctx context.Context, definition string) (RunNow, error) {
 	x, err := o.LoadOf(ctx, definition, record.PeriodicID(definition))
 	if err != nil {
@@ -68,7 +69,7 @@ func (r RunNow) do(ctx context.Context) error {
 	return r.operator.Deliver(ctx, tick)
 }
 
-// Remarks returns what an operator would not expect.
+// Remarks returns a sentence for each part of the plan that an operator would not expect.
 func (r RunNow) Remarks() (remarks []string) {
 	if r.retries {
 		remarks = append(remarks, "A tick waits for another attempt. That one is tried again now, and none is added.")

@@ -28,10 +28,10 @@ func (o Operator) IsOpen(ctx context.Context, id string) (bool, error) {
 	return err == nil && !x.Status.Finished(), err
 }
 
-// ChangeQueued is Terminate or Suspend without a search for the first event.
+// ChangeQueued is Terminate or Suspend for a queued execution. It needs no search for the first event, which q has.
 func (o Operator) ChangeQueued(ctx context.Context, q *queued.Execution, in lifecycle.Input) error {
 	if x := q.Stored; x != nil && o.targetOf(x).IsReuseUnknown() {
-		if in == lifecycle.Suspend { // that would take back an end which may be for good
+		if in == lifecycle.Suspend { // that would undo an end which may be permanent
 			return errReuseUnknown
 		}
 		return o.Terminate(ctx, x.ID)
@@ -67,9 +67,12 @@ func (o Operator) CancelQueued(ctx context.Context, q *queued.Execution) error {
 	return o.Deliver(ctx, s)
 }
 
-// DeleteQueued removes a queued execution with its events, and the run before it. It ends it first, so that
-// either that commit or the one of the first event loses. After a crash in between it is cancelled. q is nil
-// for one that is not queued any more, and may be a later run than the one that was listed.
+// DeleteQueued removes a queued execution with its events, and the previous run of its id. It first ends the execution,
+// so that either this commit or the commit of the first event fails. A crash between the two writes leaves the
+// execution cancelled.
+//
+// It returns a conflict if q is nil, which means that the execution is no longer queued, or if q is a later run than
+// the listed one.
 func (o Operator) DeleteQueued(ctx context.Context, listed store.Summary, q *queued.Execution) error {
 	if q == nil || !listed.CreatedAt.IsZero() && !listed.CreatedAt.Equal(q.First.Event.CreatedTime) {
 		return errNotQueued
@@ -91,9 +94,9 @@ func (o Operator) DeleteQueued(ctx context.Context, listed store.Summary, q *que
 		}
 		return nil
 	}))
-	s.Commit.Take(q.First) // else it would not notice that another has deleted it
+	s.Commit.Take(q.First) // makes the commit fail if somebody else has deleted the execution
 
-	// The owner may hold the events in memory, so each of the two writes tells it which are gone.
+	// The owner may hold the events in memory, so each of the two writes notifies it of the removed events.
 	isServed, err := o.isServed(ctx, x.DefinitionID)
 	s.Check(err)
 	allGone := record.Wake{Discarded: seqs, Deleted: true}

@@ -16,15 +16,15 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// This file has the actions that are refused, because they would not do what the operator means.
+// This file refuses the actions that would not do what the operator intends.
 
-// refusal is the reason why something was left as it is.
+// refusal is an error that explains why nothing was changed.
 type refusal string
 
 func (r refusal) Error() string { return string(r) }
 func (refusal) Unwrap() []error { return []error{store.ErrConflict, engine.ErrNotApplied} }
 
-// Refusals has the reasons why some events are left as they are, by their numbers.
+// Refusals holds the reasons why events were left unchanged, by sequence number.
 type Refusals map[int64]error
 
 // First returns the reason of the oldest event, or nil.
@@ -47,7 +47,8 @@ func (r Refusals) errAmong(seqs []int64) error {
 	return fmt.Errorf("%d of %d events were left out: %w", len(r), len(seqs), overtime.Partial(r.First()))
 }
 
-// ReplayOrRefuse is [Operator.Replay] for events that an operator has chosen. It leaves those that no handler would get.
+// ReplayOrRefuse is [Operator.Replay] for events that an operator has chosen. It refuses the events that no handler
+// would get, and replays the rest.
 func (o Operator) ReplayOrRefuse(ctx context.Context, seqs ...int64) error {
 	refused := Refusals{}
 	if err := o.replay(ctx, seqs, refused); err != nil {
@@ -56,7 +57,8 @@ func (o Operator) ReplayOrRefuse(ctx context.Context, seqs ...int64) error {
 	return refused.errAmong(seqs)
 }
 
-// RefusalsOfReplay returns those of some parked events that a replay would refuse, or drop as obsolete. It only reads.
+// RefusalsOfReplay returns the reasons for the parked events in seqs that a replay would refuse, or drop as obsolete.
+// It changes nothing.
 func (o Operator) RefusalsOfReplay(ctx context.Context, seqs []int64) (Refusals, error) {
 	refused := Refusals{}
 	for part := range slices.Chunk(seqs, eventsPerPart) {
@@ -100,8 +102,8 @@ func (o Operator) whyTooLate(x *store.Execution, e *store.InboxEntry) error {
 	return refusal(fmt.Sprintf("event %d cannot be retried: %q has finished, so no handler would get it; %s", e.Seq, x.ID, advice))
 }
 
-// DiscardOrRefuse is [Operator.Discard] for events that an operator has chosen. It leaves those that carry a running step.
-// Without its event, a run could not store the result of that step.
+// DiscardOrRefuse is [Operator.Discard] for events that an operator has chosen. It refuses the events for which a run
+// is executing a step, and discards the rest. Without its event, the run could not store the result of that step.
 func (o Operator) DiscardOrRefuse(ctx context.Context, seqs ...int64) error {
 	refused := Refusals{}
 	err := o.changeInParts(ctx, seqs, func(ctx context.Context, waiting, parked []store.InboxEntry) error {
@@ -131,13 +133,14 @@ func (o Operator) refuseRunningSteps(ctx context.Context, waiting []store.InboxE
 	return nil
 }
 
-// IsAtWork reports whether a handler or step runs for an event, and does not hang.
+// IsAtWork reports whether a handler or step is running for e, and is not hung.
 func IsAtWork(e *store.InboxEntry) bool {
 	return !e.Parked && facts.IsRunning(e.Error, time.Now()) && !facts.IsHung(e.Error)
 }
 
-// RefuseRecord returns a refusal if x is a typed record that no worker handles. Only a worker cancels an execution, or holds
-// back its timers. done is what the action does, such as "cancelled".
+// RefuseRecord returns a refusal as why if x is a typed record that no worker handles. Only a worker can cancel an
+// execution, or hold back its timers. done is the action's past participle, such as "cancelled". The second result is
+// the error of a read.
 func (o Operator) RefuseRecord(ctx context.Context, x *store.Execution, done string) (why, _ error) {
 	if !record.IsTypedRecord(x) || x.Status.Finished() {
 		return nil, nil

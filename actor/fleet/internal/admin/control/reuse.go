@@ -9,7 +9,7 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// This file reads the facts that the rules on reused ids lack. Package lifecycle has those, in its file of the same name.
+// The rules on reused ids are in lifecycle/reuse.go. This file reads the facts that those rules ask for.
 
 func (o Operator) targetOf(x *store.Execution) *lifecycle.Target {
 	return &lifecycle.Target{Stored: x, Rules: o.Rules(x.DefinitionID)}
@@ -56,7 +56,7 @@ func (o Operator) CancelsNothing(ctx context.Context, x *store.Execution, reques
 	return o.judgeLeftover(ctx, lifecycle.CancelsNothing, x, request)
 }
 
-// judgeLeftover asks a rule about a parked event of x.
+// judgeLeftover applies a rule to the parked event e of x, and reads the facts that the rule asks for.
 func (o Operator) judgeLeftover(ctx context.Context, rule func(*lifecycle.Leftover) (bool, lifecycle.MissingFact), x *store.Execution, e *store.InboxEntry) (bool, error) {
 	leftover := &lifecycle.Leftover{Event: e, Stored: x}
 	holds, lack := rule(leftover)
@@ -71,7 +71,7 @@ func (o Operator) judgeLeftover(ctx context.Context, rule func(*lifecycle.Leftov
 	return holds, nil
 }
 
-// cancelAllEvents keeps the events that wait from restarting an execution that is terminated.
+// cancelAllEvents prevents the waiting events from restarting an execution that is being terminated.
 func (o Operator) cancelAllEvents(ctx context.Context, x *store.Execution) error {
 	if !lifecycle.TerminationCancelsEvents(x) {
 		return nil
@@ -96,8 +96,9 @@ func (o Operator) CancelEventsBefore(ctx context.Context, x *store.Execution, re
 	return err
 }
 
-// withdraw cancels the events up to a number for good. A replay gives an event a higher one, so those
-// that are parked or were replayed are named. Where they are too many, [Operator.Replay] spares the rest.
+// cancelEventsUpTo records in x that its events up to a sequence number are permanently cancelled. A replay gives an
+// event a higher number, so parked and replayed events are also listed by id. If there are too many to list,
+// [Operator.Replay] drops the rest instead of replaying them.
 func (o Operator) cancelEventsUpTo(ctx context.Context, x *store.Execution, upTo int64) error {
 	const maxNamed = 1000
 	var ids []string

@@ -16,8 +16,8 @@ import (
 
 var parentField = regexp.MustCompile(`"parent_id"\s*:\s*("(?:[^"\\]|\\.)+")`)
 
-// salvage returns an empty execution to take the place of one that cannot be read, and the stored
-// text. broken is the error of its load.
+// salvage returns an empty execution to replace one that cannot be read, and the stored text. broken is the error of
+// the failed load.
 func (o Operator) salvage(ctx context.Context, id string, broken error) (*store.Execution, string, error) {
 	row, err := lookup.Execution(ctx, o.Store.Sync(), id)
 	if err != nil {
@@ -38,7 +38,7 @@ func (o Operator) salvage(ctx context.Context, id string, broken error) (*store.
 			continue
 		}
 		p, err := o.Store.Load(ctx, parentID).Await(ctx)
-		waits := false // the text may be anything, so the parent has to agree
+		waits := false // the text may be anything, so the parent must confirm the child
 		if err == nil && record.RunningChildren.In(p) {
 			_, waits, err = effects.New(ctx, o.Store.Sync(), p).Family.FindRunning(id)
 		}
@@ -54,7 +54,7 @@ func (o Operator) salvage(ctx context.Context, id string, broken error) (*store.
 	return x, row.Data, nil
 }
 
-// EndUnreadable cancels an execution that cannot be read, and those of its children that have started.
+// EndUnreadable cancels an execution that cannot be read, and its started children.
 // Events up to lastSeq do not restart it.
 func (o Operator) EndUnreadable(ctx context.Context, id, outcome string, lastSeq int64, broken error) error {
 	x, text, err := o.salvage(ctx, id, broken)
@@ -81,7 +81,7 @@ func (o Operator) EndUnreadable(ctx context.Context, id, outcome string, lastSeq
 	}
 }
 
-// children returns those of an execution that have started and not finished.
+// children returns the children of an execution that have started and not finished.
 func (o Operator) children(ctx context.Context, id string) (found []store.Summary, err error) {
 	q := store.ListQuery{ParentID: id, Limit: 1000, Status: []store.Status{store.StatusPending, store.StatusRunning, store.StatusSuspended, store.StatusCancelling}}
 	for {

@@ -12,8 +12,9 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// Standstill returns a [*stream.ParkedError] if an execution is halted, if the event that would begin it is parked, or if it waits
-// for a parked child. An execution that goes on beside a parked event has no standstill. Any other error is that of a read.
+// Standstill returns a [*stream.ParkedError] if an execution is halted, if the event that would begin it is parked, or
+// if it waits for a parked child. It returns nil for an execution that continues despite a parked event. Any other
+// error comes from a read.
 func (o Operator) Standstill(ctx context.Context, id string) error {
 	s := o.Store.Sync()
 	x, err := s.Load(ctx, id)
@@ -33,7 +34,7 @@ func (o Operator) Standstill(ctx context.Context, id string) error {
 	if parked == nil {
 		return err
 	}
-	// A request to cancel ends it all the same, and another first event begins it.
+	// A waiting request to cancel still ends the execution, and another first event still begins it.
 	other, err := lookup.Events{Store: s, Definition: parked.DefinitionID, ID: id}.Find(ctx, func(e *store.InboxEntry) bool {
 		begins := record.PhaseOf(x) != record.Halted && e.Event.Kind == parked.Event.Kind
 		return !e.Parked && (begins || lifecycle.IsCancelRequest(e))
@@ -52,7 +53,7 @@ func (o Operator) Standstill(ctx context.Context, id string) error {
 	return &stream.ParkedError{Why: parked.Error}
 }
 
-// holdsUp reports whether a parked event is what an execution that does not run waits for.
+// holdsUp reports whether the parked event e blocks x, which is not running.
 func holdsUp(x *store.Execution, e *store.InboxEntry) bool {
 	switch record.PhaseOf(x) {
 	case record.Halted:

@@ -14,8 +14,9 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// A job that may be in its function is asked to end, so that it counts as done if it succeeds all the same. So is a run, which
-// may have to compensate. Any other job is ended at once, which needs no worker and reaches no other job of its id.
+// planCancellations adds the steps of a cancellation to plans. A job that may be running gets a request to cancel, so
+// that it counts as done if it still succeeds. So does a run, which may have to compensate. Any other job is ended at
+// once, which needs no worker and affects no other job of its id.
 
 func (w *work) planCancellations(ctx context.Context, plans []*plan) error {
 	known := make(definitions)
@@ -103,12 +104,12 @@ func (w *work) planCancellation(p *plan, d control.Definition) {
 	othersAreHeld := !hasAll && p.stored != nil && record.PhaseOf(p.stored) == record.Suspended
 	isUnstarted := p.stored == nil || record.PhaseOf(p.stored) == record.Reusable
 	switch {
-	case hasAll && !d.IsJob && !d.HasWorkers && isUnstarted: // nobody would hear a request
+	case hasAll && !d.IsJob && !d.HasWorkers && isUnstarted: // no worker would handle a request
 		p.add(func(ctx context.Context) error { return w.terminateUnstarted(ctx, p) }, p.Selected...)
 	case hasAll && (!d.IsJob || slices.ContainsFunc(p.Selected, mayRun)):
 		p.add(func(ctx context.Context) error { return w.askToEnd(ctx, d, p) }, p.Selected...)
 	case d.IsJob && !othersMayRun && !othersAreHeld:
-		// The job that holds up the others goes last, or those would begin meanwhile.
+		// The job that blocks the others is ended last, or the others would begin meanwhile.
 		rest := slices.DeleteFunc(slices.Clone(p.Selected), holdsUpOthers)
 		for _, job := range append(rest, filterJobs(p.Selected, holdsUpOthers)...) {
 			p.add(func(ctx context.Context) error { return w.endAtOnce(ctx, d, job) }, job)
@@ -122,7 +123,7 @@ func (w *work) planCancellation(p *plan, d control.Definition) {
 	}
 }
 
-// isDue reports whether a worker may have a job in its function by the time that the plan is carried out.
+// isDue reports whether a worker may be running a job by the time that the plan is carried out.
 func isDue(job joblist.Row) bool {
 	const soon = 5 * time.Second
 	return isStart(job) && job.State != jobrows.Parked && time.Until(job.NextAttempt) < soon
@@ -145,8 +146,8 @@ func (w *work) askToEnd(ctx context.Context, d control.Definition, p *plan) erro
 	return w.Mender.Discard(ctx, seqsOf(startsIn(jobs, jobrows.Parked))...)
 }
 
-// discardHaltingStart is for a run that was parked in its first turn, and has been asked to end. Its start would outlast it, and
-// keep the alarm for parked events on. x may be nil.
+// discardHaltingStart discards the start of a run that was parked in its first turn, and has now been asked to cancel.
+// The start would otherwise outlast the run, and keep the alarm for parked events on. x may be nil.
 func (w *work) discardHaltingStart(ctx context.Context, x *store.Execution) error {
 	if x == nil || record.PhaseOf(x) != record.Halted {
 		return nil

@@ -20,9 +20,10 @@ import (
 
 var errUndelivered = errors.New("an undelivered event is at its id; deal with that and discard it first")
 
-// planDeletions spares the unfinished children of selected runs that are under way. Such a run is not deleted, and would react to
-// the loss of its child as to a failure. It also spares the ids of undelivered events, such as a late payment. Those would go with
-// their id, although no list of jobs has shown them to the operator.
+// planDeletions adds the steps of a deletion to plans. It leaves out the unfinished children of selected runs that are
+// in progress. Such a run is not deleted, and would treat the loss of its child as a failure. It also leaves out the
+// ids with undelivered events, such as a late payment. Those events would be deleted with their id, although no list of
+// jobs has shown them to the operator.
 func (w *work) planDeletions(ctx context.Context, plans []*plan) error {
 	var waiters []string
 	for _, p := range plans {
@@ -64,8 +65,8 @@ func (w *work) planDeletions(ctx context.Context, plans []*plan) error {
 	return nil
 }
 
-// findUndelivered returns the ids of the plans at which an undelivered event is parked, delayed or urgent. Any other takes a
-// search of the backlog, so only a deletion that would remove it looks for it.
+// findUndelivered returns the ids of the plans at which an undelivered event is parked, delayed or urgent. Finding any
+// other event takes a search of the backlog, so only a deletion that would remove such an event looks for it.
 func (w *work) findUndelivered(ctx context.Context, plans []*plan) (map[string]bool, error) {
 	var ids []string
 	isListed := make(map[int64]bool)
@@ -104,8 +105,8 @@ func (w *work) findUndelivered(ctx context.Context, plans []*plan) (map[string]b
 	return found, nil
 }
 
-// isUndelivered reports whether an event is a message that its job or run has not received, and whose sender would not hear of
-// its deletion: a parked stray, one that a run has refused, or one that still waits.
+// isUndelivered reports whether e is a message that its job or run has not received, and whose sender would not be
+// notified of its deletion: a parked stray, a message that a run has refused, or one that still waits.
 func isUndelivered(e *store.InboxEntry) bool {
 	switch kind := e.Event.Kind; {
 	case kind == record.StartKind:
@@ -140,7 +141,7 @@ func (w *work) planDeletion(p *plan) {
 		return
 	}
 	w.addOnStarts(p, discard, starts)
-	if slices.ContainsFunc(p.Selected, isExecution) { // the earlier jobs go with it
+	if slices.ContainsFunc(p.Selected, isExecution) { // the earlier jobs are deleted with it
 		ended := slices.DeleteFunc(p.Selected, isStart)
 		p.add(func(ctx context.Context) error { return w.deleteFinished(ctx, p.stored) }, ended...)
 		return

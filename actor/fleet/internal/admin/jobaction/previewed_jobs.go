@@ -9,14 +9,15 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/admin/joblist"
 )
 
-// PreviewedJobs names the jobs that a preview has counted, so that a confirmation covers no others. Times alone cannot do that: a job
-// may enter the list by changing its state, and a run does not know when it was enqueued.
+// PreviewedJobs identifies the jobs that a preview has counted, so that a confirmation covers no others. Times alone
+// cannot do that: a job may enter the list by changing its state, and a run does not know when it was enqueued.
 //
-// It is a sorted list with one number for each job. From the top, a number has a hash of the id, the low bits of the time at
-// which the job was sent, and a bit that is set unless the job is a run that has begun.
+// It is a sorted list with one number for each job. From the highest bits down, a number holds a hash of the id, the
+// low bits of the time at which the job was sent, and a bit that is set unless the job is a run that has begun.
 //
-// A cancellation has a hash of the start event in place of that time. A run remembers this event, which tells it apart from
-// the next run of a reused id. The other verbs need the time, because a finished job has no start event any more.
+// A cancellation uses a hash of the start event's id in place of that time. A run remembers this event, which
+// distinguishes it from the next run of a reused id. The other verbs need the time, because a finished job no longer
+// has a start event.
 type PreviewedJobs []uint64
 
 const (
@@ -68,7 +69,7 @@ func (r PreviewedJobs) at(id string) PreviewedJobs {
 	return r[from:to]
 }
 
-// String encodes the roster for a form, in about eight characters per job.
+// String encodes r for a web form, in about eight characters per job.
 func (r PreviewedJobs) String() string {
 	var gaps []byte
 	var last uint64

@@ -24,7 +24,7 @@ import (
 // that have selected its original, so repeating an interrupted command would otherwise run it once more.
 const repetitionWindow = 24 * time.Hour
 
-// CanRerun reports whether a job can be run again, as far as its row tells.
+// CanRerun reports whether a job can be run again, judging by its row alone.
 func CanRerun(job joblist.Row) bool { return Rerun.Applies(job.State) && refusalOfRerun(job) == "" }
 
 func refusalOfRerun(job joblist.Row) string {
@@ -41,7 +41,7 @@ func refusalOfRerun(job joblist.Row) string {
 	return ""
 }
 
-// isOwnRerun reports whether this action has enqueued a job. The walk may come to such a job, and does not report it.
+// isOwnRerun reports whether this action has enqueued job. The walk may reach such a job, and does not report it.
 func (w *work) isOwnRerun(job joblist.Row) bool {
 	return w.Verb == Rerun && w.outcome.Changed > 0 && job.RerunOf != "" && !job.SentAt.Before(w.began.Truncate(time.Millisecond))
 }
@@ -135,8 +135,8 @@ func (w *work) findReruns(ctx context.Context, plans []*plan) (map[string]bool, 
 	return started, nil
 }
 
-// idOfRerun replaces a generated id. A subject's id and an id that the application has chosen are kept, because the jobs of such
-// an id must not run at the same time.
+// idOfRerun returns the id of a job's rerun. A generated id is replaced. A subject's id and an id that the application
+// has chosen stay the same, because the jobs of such an id must not run at the same time.
 func idOfRerun(job joblist.Row) string {
 	if hasGeneratedID(job) {
 		prefix, _ := ids.Cut(job.ID)

@@ -13,8 +13,8 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// pass is one walk through the list. A retry takes a run that has failed by its children after those. They are often in the list too,
-// and are then retried and counted by themselves.
+// pass is one walk through the list. A retry handles a run that has failed because of its children in a later pass than
+// the children. They are often in the list too, and are then retried and counted on their own.
 type pass int
 
 const (
@@ -24,7 +24,8 @@ const (
 	passes // their number
 )
 
-// isForOtherPass also notes that the job's pass is needed.
+// isForOtherPass reports whether a job belongs to another pass than the current one. It also marks the job's pass as
+// needed.
 func (w *work) isForOtherPass(job joblist.Row) bool {
 	its := topmostParents
 	switch {
@@ -75,7 +76,8 @@ func (w *work) leaveOutObsolete(ctx context.Context, plans []*plan) (err error) 
 	return err
 }
 
-// whyObsolete returns why a retry by filters leaves out a job, or "". newestSuccess is that of its id.
+// whyObsolete returns why a retry by filters leaves out a job, or "". newestSuccess is [plan.newestSuccess] for the
+// job's id.
 func (w *work) whyObsolete(ctx context.Context, job joblist.Row, newestSuccess time.Time) (string, error) {
 	// Another attempt of a retrying job would come anyway. And OnJobFailure cleans up after its own job.
 	hasStopped := job.State == jobrows.Failed || job.State == jobrows.Parked && !job.IsEnding
@@ -113,13 +115,13 @@ func (w *work) refusalOfRetry(p *plan, job joblist.Row) string {
 		return "an operator has suspended its id; resume that first"
 	case job.HasFailedByChild && job.FinishedAt.After(w.began): // an earlier pass may have retried it
 		return "it has only just failed"
-	case job.IsRun: // its journal tells more
+	case job.IsRun: // decided later, from its journal
 		return ""
 	}
 	return cmp.Or(job.NoRetry, w.refusalOfUncounted(job))
 }
 
-// planFailedJobs runs those of an id again in the order in which they were sent.
+// planFailedJobs adds the steps that run the failed jobs of an id again, in the order in which they were sent.
 func (w *work) planFailedJobs(ctx context.Context, retrier *mending.Retrier, p *plan) error {
 	failed := filterJobs(p.Selected, func(job joblist.Row) bool { return job.State == jobrows.Failed && !job.IsRun })
 	if len(failed) == 0 {
@@ -145,7 +147,7 @@ func (w *work) planFailedJobs(ctx context.Context, retrier *mending.Retrier, p *
 	return nil
 }
 
-// planRuns is for the plans whose execution is a selected run.
+// planRuns adds the steps that retry runs. The execution of each plan must be a selected run.
 func (w *work) planRuns(ctx context.Context, retrier *mending.Retrier, plans []*plan) error {
 	var list []store.Summary
 	for _, p := range plans {

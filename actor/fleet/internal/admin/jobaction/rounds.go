@@ -45,7 +45,7 @@ func (w *work) carryOut(ctx context.Context, plans []*plan) error {
 	}
 }
 
-// nextSteps takes those of a round out of the plans, and returns them with the number of their jobs.
+// nextSteps removes the steps of the next round from the plans, and returns them with the number of their jobs.
 func (w *work) nextSteps(plans []*plan) (round []step, jobs int) {
 	for _, p := range plans {
 		if len(p.steps) > 0 && jobs < w.roundSize() {
@@ -70,7 +70,8 @@ func (w *work) announce(round []step) {
 	w.begin = nil
 }
 
-// take returns the outcome of each step. Each is a change in the sense of package overtime, and so is each operation on starts.
+// runSteps runs the steps of a round, and returns the outcome of each. Each step with a function is a change in the
+// sense of package overtime, and so is each operation on starts.
 func (w *work) runSteps(ctx context.Context, round []step) []error {
 	outcomes := make([]error, len(round))
 	var seqs [operations][]int64
@@ -96,7 +97,7 @@ func (w *work) runSteps(ctx context.Context, round []step) []error {
 	return outcomes
 }
 
-// count adds a round to the outcome. Of its errors it prefers one whose effect is unknown.
+// count adds a round to the outcome, and returns one of its errors. It prefers an error whose effect is unknown.
 func (w *work) count(round []step, outcomes []error) (failure error) {
 	for i, s := range round {
 		switch err := outcomes[i]; {

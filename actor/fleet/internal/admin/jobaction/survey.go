@@ -59,7 +59,7 @@ func (a Action) Obsolete(ctx context.Context, ids []string) (map[int64]bool, err
 	return obsolete, err
 }
 
-// Uncounted returns those of some ids that now have a job which their [Action.Survey] has not counted.
+// Uncounted returns the subset of ids that now have a job which [Action.Survey] has not counted.
 func (a Action) Uncounted(ctx context.Context, ids []string, counted PreviewedJobs) (map[string]bool, error) {
 	uncounted := make(map[string]bool)
 	err := a.newWork().eachBatchAtAll(ctx, ids, func(_ context.Context, groups []joblist.Group) error {

@@ -14,15 +14,15 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// catalog is where jobs and runs are.
+// catalog lists the definitions of jobs and runs, and the ranges of the indexes that hold their rows.
 type catalog struct {
 	definitions []string // sorted
 	shelves     []tables.Shelf
 	ended       []tables.Ended
 }
 
-// readCatalog returns that of one definition, or else of all but those of handlers and publishers. A process need not have a
-// definition, so its latest executions tell what it is.
+// readCatalog returns the catalog of the named definition. Without a name it covers all jobs and workflows, but no
+// handlers or publishers. This process may lack a definition, so its kind is inferred from its latest executions.
 func readCatalog(ctx context.Context, t tables.Jobs, definition string) (c catalog, err error) {
 	// The tables are read in the order of a job's life, so that a definition is not missed whose jobs end meanwhile.
 	var withEvents []string
@@ -55,7 +55,7 @@ func readCatalog(ctx context.Context, t tables.Jobs, definition string) (c catal
 	return c, nil
 }
 
-// ofJobsAndRuns chooses among the definitions of the shelves and some others.
+// ofJobsAndRuns returns the definitions in shelves and names that may be jobs or workflows, sorted.
 func ofJobsAndRuns(shelves []tables.Shelf, names []string) []string {
 	sorts := make(map[string][]tables.Sort)
 	for _, s := range shelves {
@@ -91,7 +91,7 @@ func (c catalog) has(definition string) bool {
 	return found
 }
 
-// hasRuns reports whether a definition has runs under way, which count as running without a worker too.
+// hasRuns reports whether a definition has runs in progress, which count as running even without a worker.
 func (c catalog) hasRuns(definition string) bool {
 	return slices.ContainsFunc(c.shelves, func(s tables.Shelf) bool {
 		return s.Definition == definition && s.Status == store.StatusRunning && s.Latest == tables.OfJobOrRun
@@ -105,7 +105,7 @@ func (c Counts) add(state jobrows.State, n store.Count) {
 	c[state] = store.Count{N: c[state].N + n.N, More: c[state].More || n.More}
 }
 
-// All returns their sum.
+// All returns the sum over all states.
 func (c Counts) All() (sum store.Count) {
 	for _, n := range c {
 		sum.N += n.N
@@ -114,10 +114,10 @@ func (c Counts) All() (sum store.Count) {
 	return sum
 }
 
-// CountsByDefinition has the counts of each definition that has jobs or runs.
+// CountsByDefinition holds the counts of each definition that has jobs or runs.
 type CountsByDefinition map[string]Counts
 
-// Sum returns those of all definitions together.
+// Sum returns the counts of all definitions added together.
 func (c CountsByDefinition) Sum() Counts {
 	sum := make(Counts)
 	for _, counts := range c {

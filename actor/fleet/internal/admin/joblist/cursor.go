@@ -11,7 +11,8 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// A page merges two streams for each table. The one that scans passes over the rows that indexes have found for the other.
+// A page merges two streams for each table. One returns the rows that indexes have found, and the other scans the table
+// and skips those rows.
 const streams = 2 * tables.JobTables
 
 func scanned(table int) int { return table }
@@ -48,7 +49,7 @@ func ParseCursor(text string) (c cursor, _ error) {
 	return cursor(keys), nil
 }
 
-// idCursor is where a list by id goes on: at an id, with the jobs up to a rank.
+// idCursor is where a list by id continues: at ID, with the jobs up to Rank.
 type idCursor struct {
 	ID   string
 	Rank int64

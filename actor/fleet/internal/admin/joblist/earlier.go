@@ -11,7 +11,7 @@ import (
 
 // This file has what the CLI and the web UI ask about the earlier jobs of ids.
 
-// DefinitionOfEarlier returns that of the latest job which has ended at an id and is still kept, or "".
+// DefinitionOfEarlier returns the definition of the latest job in an id's history, or "".
 func DefinitionOfEarlier(ctx context.Context, s *store.Store, id string) (string, error) {
 	jobs, _, err := tables.History{Store: s}.From(ctx, id, tables.LastJob, 1)
 	if len(jobs) == 0 {
@@ -20,7 +20,8 @@ func DefinitionOfEarlier(ctx context.Context, s *store.Store, id string) (string
 	return jobs[0].Definition, nil
 }
 
-// HasEarlierFailures reports whether a definition has a failed job that a later one has followed at its id. "" stands for any.
+// HasEarlierFailures reports whether a definition has a failed job in the history of any id. An empty name means any
+// definition.
 func HasEarlierFailures(ctx context.Context, s *store.Store, definition string) (bool, error) {
 	t := tables.Jobs{Store: s}
 	names, err := t.DefinitionsWithEarlierJobs(ctx)

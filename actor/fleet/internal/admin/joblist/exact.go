@@ -12,11 +12,12 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// No table has the number of jobs in a state, since each commit would have to write it. Counting a long queue may take a
-// second, and a page asks every two. So small counts are always read anew, and the large ones only as often as their cost allows.
+// No table holds the number of jobs in a state, since each commit would have to write it. Counting a long queue may
+// take a second, and a web page asks every two seconds. So small counts are always read again, and large ones only as
+// often as their cost allows.
 
-// RestAfter returns for how long a read that took some time is not repeated. Two such reads together stay under 2 % of the
-// database's time.
+// RestAfter returns how long to wait before repeating a read that took the given time. Two such repeated reads together
+// stay under 2 % of the database's time.
 func RestAfter(took time.Duration) time.Duration { return 125 * took }
 
 // exactTimeout bounds one exact count.
@@ -30,8 +31,9 @@ type ExactCounts struct {
 	isCounting   bool
 }
 
-// Refine returns the result of [Count] with exact numbers where that has stopped, and how old those are. Where the exact count
-// has failed, a number stays the lower bound that it says it is. So the census can be shown beside an error.
+// Refine returns quick, a result of [Count], with exact numbers in place of the counts that have stopped at their
+// limit. It also returns the age of the exact numbers. If the exact count fails, the numbers remain marked as lower
+// bounds, so the result can be shown next to the error.
 func (e *ExactCounts) Refine(ctx context.Context, s *store.Store, quick CountsByDefinition) (_ CountsByDefinition, age time.Duration, err error) {
 	if !quick.Sum().All().More {
 		return quick, 0, nil
@@ -54,7 +56,7 @@ func (e *ExactCounts) Refine(ctx context.Context, s *store.Store, quick CountsBy
 	return refined, time.Since(e.at), err
 }
 
-// Closer returns what is known from a count that may have stopped, and another that has gone further.
+// Closer returns further if quick has stopped at its limit and further is not smaller. Otherwise it returns quick.
 func Closer(quick, further store.Count) store.Count {
 	if quick.More && further.N >= quick.N {
 		return further
@@ -62,7 +64,7 @@ func Closer(quick, further store.Count) store.Count {
 	return quick
 }
 
-// claimRecount reports whether the caller has to count. Others go on with the last result meanwhile.
+// claimRecount reports whether the caller must count now. Other callers use the last result meanwhile.
 func (e *ExactCounts) claimRecount() bool {
 	e.mu.Lock()
 	defer e.mu.Unlock()

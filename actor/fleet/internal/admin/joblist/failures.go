@@ -7,8 +7,8 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// LatestFailures returns the errors of each definition's latest jobs and runs that have ended as failed: of at least n, if
-// there are so many. It reads no inputs.
+// LatestFailures returns the errors of the latest failed jobs and runs: at least n per definition, if it has that many.
+// It reads no inputs.
 func LatestFailures(ctx context.Context, s *store.Store, n int) ([]tables.Failure, error) {
 	t := tables.Jobs{Store: s}
 	c, err := readCatalog(ctx, t, "")

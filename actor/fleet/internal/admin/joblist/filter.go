@@ -13,7 +13,7 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// filter decides about each row that was read, however it was found.
+// filter decides whether a row matches a query, regardless of how the row was found.
 type filter struct {
 	Query
 	terms []term
@@ -24,21 +24,21 @@ func newFilter(q Query) filter {
 	return filter{Query: q, terms: parseSearch(q.Search)}
 }
 
-// isSearch reports whether most rows may be read in vain.
+// isSearch reports whether the filter may reject most of the rows that are read.
 func (f filter) isSearch() bool {
 	return f.Prefix+f.Error+f.Cause+f.Search != "" || len(f.Labels) > 0 || !f.Since.IsZero()
 }
 
-// wants reports whether it takes rows in one of some states.
+// wants reports whether the filter accepts rows in any of states.
 func (f filter) wants(states ...jobrows.State) bool {
 	return len(f.States) == 0 || slices.ContainsFunc(states, func(s jobrows.State) bool { return slices.Contains(f.States, s) })
 }
 
-// namesIDs reports whether the ids of its rows are known without a search.
+// namesIDs reports whether the ids of the matching rows are known without a search.
 func (f filter) namesIDs() bool { return len(f.IDs) > 0 || f.Parent != "" }
 
-// movedSince returns the earliest time that an index can have for one of its rows, or zero. A commit that leaves the status of an
-// execution as it is moves that in the index only once in ten minutes.
+// movedSince returns the earliest time that an index can have for a matching row, or zero. It is ten minutes before
+// Since, because commits that do not change an execution's status update its time in the index only that often.
 func (f filter) movedSince() time.Time {
 	if f.Since.IsZero() {
 		return time.Time{}
@@ -46,7 +46,7 @@ func (f filter) movedSince() time.Time {
 	return f.Since.Add(-10 * time.Minute)
 }
 
-// keeps also replaces the row's input by what may be shown of it.
+// keeps reports whether a row matches. It also replaces the row's input by the part that may be shown.
 func (f filter) keeps(row *Row, labels []store.Label) bool {
 	lacks := func(l store.Label) bool { return !slices.Contains(labels, l) }
 	switch {
@@ -87,7 +87,8 @@ func textWithoutGeneratedIDs(row *Row) string {
 	return text
 }
 
-// hasLabel takes no parts, by which one could spell out a label that is not shown.
+// hasLabel reports whether text is a whole label or its whole value. Matching parts would let a user spell out a label
+// that is not shown.
 func hasLabel(labels []store.Label, text string) bool {
 	return slices.ContainsFunc(labels, func(l store.Label) bool { return text == l.Value || text == l.Name+"="+l.Value })
 }
@@ -108,8 +109,8 @@ func (f filter) shown(row *Row) json.RawMessage {
 	return json.RawMessage(data)
 }
 
-// ShownOfJob returns what may be shown of a job's input or result. show gets an object, as it does for an event or a state,
-// and so finds the same members before and after the job's end.
+// ShownOfJob returns what may be shown of a job's input or result. show gets an object, as it does for an event or a
+// state, and so sees the same members before and after the job's end.
 func ShownOfJob(show func(definition, data string) string, definition string, value json.RawMessage) string {
 	if value == nil {
 		return ""
@@ -118,7 +119,7 @@ func ShownOfJob(show func(definition, data string) string, definition string, va
 	return Unpacked(show(definition, packed.Raw()))
 }
 
-// Unpacked returns the value for which the text of an object stands. Another text stays as it is.
+// Unpacked returns the value that is packed in data. If data is not an object, it is returned unchanged.
 func Unpacked(data string) string {
 	if object, err := store.ParseObject(data); err == nil && data != "" {
 		return record.Unpack(object)
@@ -126,7 +127,8 @@ func Unpacked(data string) string {
 	return data
 }
 
-// readable adds to JSON the texts in it that have escapes, so that "R&D" finds "R\u0026D".
+// readable returns JSON as searchable text. If the JSON has escapes, its decoded strings are appended, so that "R&D"
+// finds "R\u0026D".
 func readable(data json.RawMessage) string {
 	text := string(data)
 	if !strings.Contains(text, `\`) {

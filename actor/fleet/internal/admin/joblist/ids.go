@@ -12,21 +12,22 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// mostScanned is how many rows of an index one request goes through.
+// mostScanned is the maximum number of index rows that one request scans.
 const mostScanned = 1000
 
 // idFinder finds the ids that may have jobs of a query, the greatest first.
 type idFinder struct {
 	*source
 	sources []*idSource
-	// unseen are the ids that it has not come to, unless it is at its end.
+	// unseen is the range of ids not yet reached. It has no meaning once isAtEnd is true.
 	unseen  tables.IDBounds
 	isAtEnd bool
 	window  int
 }
 
-// idSource has two ways to the candidates in one table. Its indexes are in the order of ids, but may have many other rows. Its
-// probes have just the wanted rows, and take the place of the indexes for as long as those rows are few.
+// idSource has two ways to find candidates in one table. Its indexes are in the order of ids, but may have many
+// unwanted rows. Its probes return only the wanted rows, and are used instead of the indexes as long as those rows are
+// few.
 type idSource struct {
 	indexes []tables.IDIndex
 	probes  []tables.IDProbe
@@ -70,7 +71,8 @@ func (f *idFinder) amongStarts() *idSource {
 	return from
 }
 
-// amongExecutions takes the empty shelves too, since a job may move there.
+// amongExecutions returns the source for the table of executions. It includes the empty shelves, since a job may move
+// there.
 func (f *idFinder) amongExecutions() *idSource {
 	from := new(idSource)
 	for _, name := range f.catalog.definitions {
@@ -103,7 +105,7 @@ func (f *idFinder) amongEarlierJobs() *idSource {
 	return from
 }
 
-// next returns some more ids, which may be none although it is not at its end.
+// next returns more ids, the greatest first. The result may be empty before the end is reached.
 func (f *idFinder) next(ctx context.Context) (ids []string, err error) {
 	within := f.unseen
 	if f.filter.namesIDs() {
@@ -118,8 +120,8 @@ func (f *idFinder) next(ctx context.Context) (ids []string, err error) {
 	return slices.Compact(ids), err
 }
 
-// scan reads a window of each index. It keeps the ids down to where all windows reach, since it has seen the others in only some
-// of the tables.
+// scan reads a window of each index. It returns only the ids down to the point that all windows have reached, since
+// lower ids have been seen in only some of the tables.
 func (f *idFinder) scan(ctx context.Context) (ids []string, _ error) {
 	var indexes []tables.IDIndex
 	var probes []tables.IDProbe
@@ -153,7 +155,8 @@ func (f *idFinder) scan(ctx context.Context) (ids []string, _ error) {
 	return ids, nil
 }
 
-// dropFullProbes lets each source go by its indexes whose probes may have missed rows, and reports whether there was one.
+// dropFullProbes switches a source to its indexes if its probes may have missed rows, and reports whether it has
+// switched any.
 func (f *idFinder) dropFullProbes(probed [][]tables.Candidate) (hasDropped bool) {
 	isFull := func(found []tables.Candidate) bool { return len(found) == tables.MostProbed }
 	for _, from := range f.sources {
@@ -179,7 +182,7 @@ func (f *idFinder) mayMatch(c tables.Candidate) bool {
 	return c.State == "" || f.filter.wants(c.State)
 }
 
-// namedIDs returns the ids of the query, or else those of its parent's children.
+// namedIDs returns the query's IDs, or else the ids of the children of its Parent.
 func (s *source) namedIDs(ctx context.Context) ([]string, error) {
 	if len(s.filter.IDs) > 0 {
 		return slices.Clone(s.filter.IDs), nil

@@ -47,7 +47,7 @@ func Convert[To, From ~string](info Info[From]) Info[To] {
 	}
 }
 
-// InfoOf describes the job whose start waits. If start is nil, it describes the one that x has stored.
+// InfoOf describes the job of a waiting start. If start is nil, it describes the job that is stored in x.
 func InfoOf[S ~string](x *store.Execution, start *store.InboxEntry) Info[S] {
 	state := lifecycle.StateOfJob(x, start, time.Now())
 	info := Info[S]{State: S(state)}
@@ -67,7 +67,7 @@ func InfoOf[S ~string](x *store.Execution, start *store.InboxEntry) Info[S] {
 	return infoOfStored[S](x, job)
 }
 
-// infoOfStored describes an execution with the record that it has kept of its job.
+// infoOfStored describes the job that is stored as x, with the record job.
 func infoOfStored[S ~string](x *store.Execution, job record.Job) Info[S] {
 	state := lifecycle.StateOfJob(x, nil, time.Now())
 	info := Info[S]{State: S(state)}

@@ -1,12 +1,13 @@
 // Package joblist reads one list of jobs and runs, the newest first, with counts by state and a search.
 //
-// A job that has not ended is a start in the inbox. One that has ended, and a run that has begun, is an execution, until
-// a later job at its id makes it an earlier one. The list merges those three tables by time.
+// A job that has not ended is a start event in the inbox. A job that has ended, or a run that has begun, is an
+// execution. When a later job takes its id, it becomes an earlier job in the id's history. The list merges these three
+// tables by time.
 //
-// Neither inputs nor errors have an index, so a search reads the newest rows up to a bound, and says how far back that
-// was. Prefixes of ids and labels do have one, which adds their older rows.
+// Neither inputs nor errors have an index, so a search reads the newest rows up to a bound, and reports how far back it
+// has read. Prefixes of ids and labels do have indexes, so a search finds their older rows too.
 //
-// The same rows can be read by id, which finds each job once while they move: see walk.go.
+// The same rows can be read by id, which finds each job once even while jobs move between the tables: see walk.go.
 package joblist
 
 import (
@@ -23,17 +24,18 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// Suspended is the state of a run that an operator holds. A job at a suspended id is queued.
+// Suspended is the state of a run that an operator has suspended. A job at a suspended id is queued.
 const Suspended = tables.Suspended
 
-// States are all that a row can have, in the order of a job's life.
+// States lists all states that a row can have, in the order of a job's life.
 var States = []jobrows.State{
 	jobrows.Scheduled, jobrows.Queued, jobrows.Running, jobrows.Retrying, jobrows.Parked, Suspended, jobrows.Done, jobrows.Failed, jobrows.Cancelled,
 }
 
 const (
 	defaultLimit = 50
-	// A page reads so many rows of each table before it stops: with a filter that no index serves, and without.
+	// A page stops after reading this many rows of each table: mostSearched with a filter that no index serves, and
+	// otherwise mostListed.
 	mostSearched = 10_000
 	mostListed   = 2000
 	mostBytes    = 64 << 20
@@ -44,33 +46,34 @@ const (
 type Query struct {
 	States     []jobrows.State
 	Definition string
-	// Prefix begins the id.
+	// Prefix selects the rows whose id begins with it.
 	Prefix string
-	// IDs are those of which it has one.
+	// IDs selects the rows at any of these ids.
 	IDs []string
-	// Parent is the execution that has spawned it.
+	// Parent selects the children of this execution.
 	Parent string
 	// Since is the earliest [Row.ActiveAt].
 	Since time.Time
-	// Only, if set, has the last word on each row that the other fields select.
+	// Only, if set, is a final test of each row that the other fields select.
 	Only func(*Row) bool
-	// Labels are those of the id, which has them once a handler has run there.
+	// Labels selects the ids with all of these labels. An id has labels only once a handler has run there.
 	Labels []store.Label
-	// Error is a part of the last error, in any case.
+	// Error selects the rows whose last error contains it, ignoring case.
 	Error string
 	// Cause selects the failed jobs and runs whose error has this [errortext.Cause].
 	Cause string
-	// Search is words that must each be a part of the id, the definition, an error or the input, in any case, or be a label
-	// of the id, as name=value or by its value alone. A number of up to five digits does not match the generated part of an id.
-	// It may also have fields and phrases: see search.go.
+	// Search holds words that must all match. A word matches a part of the id, the definition, an error or the input,
+	// ignoring case. It also matches a label of the id, as name=value or by its value alone. A number of up to five
+	// digits does not match the generated part of an id. A search may also have fields and phrases: see search.go.
 	Search string
-	// Show returns what may be shown and searched of an input, or "". It gets a job's as its event has it. If it is nil, all may.
+	// Show returns the part of an input that may be shown and searched, or "". It gets a job's input as the start event
+	// holds it. If Show is nil, the whole input may be shown.
 	Show func(definition, data string) string
 	// Limit is the size of a page, 50 if it is 0.
 	Limit int
-	// MostRead, if set, is after how many rows of each table a page stops.
+	// MostRead, if set, is the number of rows per table after which a page stops.
 	MostRead int
-	// Cursor is the Next of the page before, which had the same filters.
+	// Cursor is the Next of the previous page, which must have had the same filters.
 	Cursor string
 }
 
@@ -81,8 +84,8 @@ type Page struct {
 	Next string
 	// Read is how many rows were looked at for this page.
 	Read int
-	// Stopped tells that the page has not read all that might belong on it. It has read back to BackTo, if that is known,
-	// and Next goes on there.
+	// Stopped is true if reading stopped before all rows that might belong on the page were read. BackTo is the time
+	// that it has reached, if known, and Next continues there.
 	Stopped bool
 	BackTo  time.Time
 }
@@ -105,7 +108,7 @@ func Read(ctx context.Context, s *store.Store, q Query) (Page, error) {
 	return page, nil
 }
 
-// ReadFullPage is [Read] that goes on where that stops, until its page is full.
+// ReadFullPage is like [Read], but continues reading until the page is full or the list ends.
 func ReadFullPage(ctx context.Context, s *store.Store, q Query) (Page, error) {
 	var rows []Row
 	for q.Limit = cmp.Or(q.Limit, defaultLimit); ; {
@@ -122,7 +125,7 @@ func ReadFullPage(ctx context.Context, s *store.Store, q Query) (Page, error) {
 	}
 }
 
-// source is what both orders of the list read from, and how they judge its rows.
+// source holds the tables and the filter that the list by time and the list by id share.
 type source struct {
 	table   tables.Jobs
 	filter  filter
@@ -185,5 +188,5 @@ func (q Query) Check() error {
 	return nil
 }
 
-// isStorable reports whether each database takes a text as a parameter.
+// isStorable reports whether all databases accept text as a parameter.
 func isStorable(text string) bool { return utf8.ValidString(text) && !strings.Contains(text, "\x00") }

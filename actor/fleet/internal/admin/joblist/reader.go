@@ -84,7 +84,7 @@ func (r *reader) newest(ctx context.Context) (*stream, error) {
 	}
 }
 
-// open makes the streams.
+// open creates the streams, positioned at a cursor.
 func (r *reader) open(ctx context.Context, at cursor, limit int) error {
 	mostRead := max(mostListed, limit+1)
 	if r.filter.isSearch() {
@@ -125,7 +125,8 @@ func setOf(keys []tables.JobKey) map[tables.JobKey]bool {
 	return set
 }
 
-// findByIndex looks for the prefix and the labels, and for the search as if it were either. isAll tells that no other row can match.
+// findByIndex returns the keys that indexes find for the prefix and the labels. It also tries the terms of the search
+// as prefixes and as labels. isAll is true if no other row can match.
 func (r *reader) findByIndex(ctx context.Context) (all tables.JobKeys, isAll bool, _ error) {
 	if r.filter.namesIDs() {
 		ids, err := r.namedIDs(ctx)
@@ -184,11 +185,11 @@ func (r *reader) openEarlierJobs(s *stream) {
 	}
 }
 
-// openStarts gives a stream the parts of the inbox that have the states.
+// openStarts adds to s the ranges of the inbox that hold the wanted states.
 func (r *reader) openStarts(ctx context.Context, s *stream) error {
 	needsAll := len(r.filter.States) == 0
 	if slices.Contains(r.filter.States, jobrows.Queued) {
-		// The index by definition has those that have fallen due among all that are scheduled.
+		// The index by definition mixes the starts that have fallen due with all scheduled ones.
 		overdue, err := r.table.Overdue(ctx, mostFound)
 		if err != nil {
 			return err
@@ -209,11 +210,11 @@ func (r *reader) openStarts(ctx context.Context, s *stream) error {
 	return nil
 }
 
-// openExecutions gives a stream the shelves that have the states.
+// openExecutions adds to s the shelves that hold the wanted states.
 func (r *reader) openExecutions(ctx context.Context, s *stream) error {
 	needsRunning := r.filter.wants(jobrows.Running)
 	if !needsRunning && r.filter.wants(jobrows.Retrying) {
-		// Such runs lie among all that wait. Unless they are many, they were all found.
+		// Retrying runs are on the same shelf as all running ones, which must be scanned only if too many are retrying.
 		retrying, more, err := r.catalog.retryingRuns(ctx, r.table.Store)
 		if err != nil {
 			return err

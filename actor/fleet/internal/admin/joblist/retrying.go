@@ -12,9 +12,10 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// A run is retrying if a step has failed, which its execution tells, or a whole turn, which only the inbox does.
+// A run is retrying if a step or a whole turn has failed. The execution records a failed step, but only the inbox
+// records a failed turn.
 
-// retryingRuns returns their definitions by their ids, and whether there may be more.
+// retryingRuns returns the definition of each retrying run by the run's id, and whether there may be more.
 func (c catalog) retryingRuns(ctx context.Context, s *store.Store) (runs map[string]string, more bool, _ error) {
 	return c.retryingRunsUpTo(ctx, s, jobrows.MostCounted)
 }
@@ -53,7 +54,8 @@ func (c catalog) retryingRunsUpTo(ctx context.Context, s *store.Store, most int)
 	return runs, more, nil
 }
 
-// idsWithFailedEvents returns those of a definition whose events are tried again. It looks at the first that are due.
+// idsWithFailedEvents returns the ids of a definition that have events waiting for another attempt. It reads only the
+// events that are due first, up to most.
 func idsWithFailedEvents(ctx context.Context, s *store.Store, definition string, most int) (ids []string, more bool, _ error) {
 	const perRequest = 100
 	groups, more, err := s.FailedEvents(ctx, store.FailedQuery{Retrying: true, DefinitionID: definition, Limit: most})
@@ -74,7 +76,7 @@ func idsWithFailedEvents(ctx context.Context, s *store.Store, definition string,
 	return ids, more, nil
 }
 
-// failedTurns finds none while the store lacks the index for them.
+// failedTurns returns the failed turns at ids. It returns none while the store lacks the index for them.
 func failedTurns(ctx context.Context, s *store.Store, ids []string) ([]jobrows.FailedTurn, error) {
 	if !hidden.Of(s).Searches().Jobs {
 		return nil, nil
@@ -82,7 +84,7 @@ func failedTurns(ctx context.Context, s *store.Store, ids []string) ([]jobrows.F
 	return jobrows.FailedTurns(ctx, s, ids)
 }
 
-// failedTurnsAmong returns those of the runs in a batch.
+// failedTurnsAmong returns the failed turns of the runs in a batch.
 func failedTurnsAmong(ctx context.Context, s *store.Store, batch []*tables.JobRow) ([]jobrows.FailedTurn, error) {
 	var ids []string
 	for _, it := range batch {
@@ -96,7 +98,7 @@ func failedTurnsAmong(ctx context.Context, s *store.Store, batch []*tables.JobRo
 	return failedTurns(ctx, s, ids)
 }
 
-// noteFailedTurn lets a run stand as retrying if one of the turns is its own.
+// noteFailedTurn sets a run's state to retrying if one of turns is its own.
 func (row *Row) noteFailedTurn(turns []jobrows.FailedTurn) {
 	i := slices.IndexFunc(turns, func(turn jobrows.FailedTurn) bool { return turn.ID == row.ID })
 	if i < 0 || !row.IsRun {
@@ -105,5 +107,5 @@ func (row *Row) noteFailedTurn(turns []jobrows.FailedTurn) {
 	turn := turns[i]
 	row.State, row.Error = jobrows.Retrying, turn.Error
 	row.Attempts, row.AttemptsLeft = turn.Failed, turn.Left
-	row.Step = record.Position{} // it has gone on from the step that is stored
+	row.Step = record.Position{} // the run has moved past the stored step
 }

@@ -21,22 +21,22 @@ import (
 // Row is a job or a run.
 type Row struct {
 	ID, Definition string
-	// Info has no Result, and of the Input what may be shown, which need not be JSON. For a run, SentAt is when it began,
-	// and the attempts are those of a step or turn that holds it up.
+	// Info has no Result. Its Input is only the part that may be shown, which need not be JSON. For a run, SentAt is
+	// when the run began, and the attempts belong to the step or turn that blocks it.
 	Info[jobrows.State]
-	// IsRun tells that it is a workflow's run that has begun. Until then one cannot be told from a job.
+	// IsRun is true for a workflow run that has begun. Until then, a run cannot be distinguished from a job.
 	IsRun bool
-	// Step is where a run stands, if that is known.
+	// Step is the position of a run, if known.
 	Step record.Position
-	// Seq is the number of its start while that waits in the inbox, and otherwise 0.
+	// Seq is the sequence number of the start event while it waits in the inbox, and otherwise 0.
 	Seq int64
-	// StartID is the id of the event that starts it. It is empty for a finished job.
+	// StartID is the id of the start event. It is empty for a finished job.
 	StartID string
-	// IsReusable tells that it is a run whose id can have further runs.
+	// IsReusable is true for a run whose id can have further runs.
 	IsReusable bool
-	// CreatedAt tells the executions apart that have had one id. It is zero for a start and for an earlier job.
+	// CreatedAt distinguishes the executions that have had the same id. It is zero for a start and for an earlier job.
 	CreatedAt time.Time
-	// At is the time that gives it its place: when a start was sent, and when an execution last moved.
+	// At determines the row's place in the list. It is when a start was sent, or when an execution last moved.
 	At time.Time
 	// ActiveAt is the time of its last attempt, step or end, or else when it was sent.
 	ActiveAt time.Time
@@ -46,34 +46,36 @@ type Row struct {
 	Rank int64
 	// Parent is the execution that has spawned it, or "".
 	Parent string
-	// Waiters are the parent and the calling runs, which hear of its end.
+	// Waiters are the parent and the calling runs, which are notified of its end.
 	Waiters []string
 	// Prefix is the tenant under which it was enqueued, or "" if there is none or that is not known.
 	Prefix string
-	// Record is what a finished job has kept, or nil. Its input is not filtered by [Query.Show], and must not be displayed.
+	// Record is the stored record of a finished job, or nil. Its input is not filtered by [Query.Show], and must not be
+	// displayed.
 	Record *record.Job
 	// RerunOf is the fingerprint of the job that this job runs again, or "".
 	RerunOf string
 	// AwaitedCode says which other code a run waits for, or is empty. Only [Stranded.Mark] sets it.
 	AwaitedCode string
 
-	// NoRetry says why one that has failed cannot be retried by itself, or is empty.
+	// NoRetry says why a failed job or run cannot be retried on its own, or is empty.
 	NoRetry string
-	// HasFailedByChild tells of a run whose retry would retry children.
+	// HasFailedByChild is true for a run whose retry would retry children.
 	HasFailedByChild bool
-	// IsEnding tells of a run that has been cancelled, and of a job that has gone to OnJobFailure.
+	// IsEnding is true for a run that has been cancelled, and for a job that has gone to OnJobFailure.
 	IsEnding bool
-	// IsCompensating tells of an unfinished run whose function has returned an error.
+	// IsCompensating is true for an unfinished run whose function has returned an error.
 	IsCompensating bool
 
-	// failure is the error of the execution. The Error of a run may be that of a step instead.
+	// failure is the error of the execution. For a run, Error may be a step's error instead.
 	failure string
 }
 
-// IsEarlier reports whether it is a job that has given way to a later one at its id.
+// IsEarlier reports whether row is a job that a later job has replaced at its id.
 func (row *Row) IsEarlier() bool { return row.Seq == 0 && row.CreatedAt.IsZero() }
 
-// rowOf returns false for an execution that is neither a job nor a run. The Input is still to be shown.
+// rowOf converts a row of a table. It returns false for an execution that is neither a job nor a run. The Input has not
+// been filtered by [Query.Show] yet.
 func rowOf(it *tables.JobRow) (Row, bool) {
 	if start := it.Start; start != nil {
 		info := InfoOf[jobrows.State](nil, start)
@@ -112,7 +114,8 @@ func (row *Row) describeStart(it *tables.JobRow) {
 	row.RerunOf = record.RerunIn(&it.Start.Event)
 	row.IsEnding = lifecycle.IsExhausted(it.Start)
 	row.NoteAttempt(it.Start)
-	// An attempt's time is stored in milliseconds. Going by the end of that one misses no attempt just after Query.Since.
+	// An attempt's time is stored in milliseconds. Using the end of that millisecond misses no attempt just after
+	// Query.Since.
 	row.ActiveAt = it.Start.Event.CreatedTime
 	if !it.TriedAt.IsZero() {
 		row.ActiveAt = it.TriedAt.Add(time.Millisecond - 1)
@@ -128,10 +131,10 @@ func (row *Row) describeStart(it *tables.JobRow) {
 // When returns the time that lists show.
 func (row Row) When() time.Time { return cmp.Or(row.FailedAt, row.At) }
 
-// IsCancelling reports whether it is a run that has been cancelled, and still compensates or waits for its children.
+// IsCancelling reports whether row is a run that has been cancelled, and still compensates or waits for its children.
 func (row Row) IsCancelling() bool { return row.IsRun && row.IsEnding && row.FinishedAt.IsZero() }
 
-// NoteAttempt gives a job that runs the beginning and the process of its attempt, if an event tells them.
+// NoteAttempt sets BeganAt and Process of a running job, if the note on e has them.
 func (row *Row) NoteAttempt(e *store.InboxEntry) {
 	if _, note := inboxrow.SplitNote(e.Error); row.State == jobrows.Running && inboxrow.SaysRunning(note, time.Now()) {
 		attempt := inboxrow.AttemptOf(note)
@@ -172,7 +175,7 @@ func StateOfRun(x *store.Execution) jobrows.State {
 	return row.State
 }
 
-// inputOfRun returns nil if the journal is broken, which the run's own page reports.
+// inputOfRun returns the input of a run. It returns nil if the journal is broken, which the run's own page reports.
 func inputOfRun(x *store.Execution, firstEntry string) json.RawMessage {
 	var buffered json.RawMessage
 	if buffer, err := record.RunBuffer(x); err == nil {
@@ -185,7 +188,7 @@ func inputOfRun(x *store.Execution, firstEntry string) json.RawMessage {
 	return entry.Value
 }
 
-// correctAttempts lets the jobs of a batch wait whose worker is gone.
+// correctAttempts marks the jobs of a batch as waiting instead of running if their worker is gone.
 func correctAttempts(ctx context.Context, s *store.Store, batch []*tables.JobRow) error {
 	served := standing.Served{Store: s}
 	for _, it := range batch {

@@ -20,9 +20,9 @@ import (
 //	customer: ann    a field of the input or a label, with this whole value. The value ends at the next field or phrase.
 //
 // Errors have colons too, so a field that the input lacks is looked for as a phrase. Operators paste what a row shows, so
-// the mark of a cut stands for any text.
+// an ellipsis, which marks a shortened text, matches any text.
 
-// term is one of a search.
+// term is one word, phrase or field of a search.
 type term struct {
 	field, text string
 	isPhrase    bool
@@ -35,7 +35,7 @@ var (
 
 func parseSearch(search string) (terms []term) {
 	tokens := token.FindAllStringSubmatch(search, -1)
-	takesWord := false // the last term is a field whose value may go on
+	takesWord := false // the last term is a field whose value may continue
 	for i, m := range tokens {
 		quoted := strings.Join(m[1:6], "")
 		next := term{text: m[0]}
@@ -61,7 +61,7 @@ func parseSearch(search string) (terms []term) {
 	return terms
 }
 
-// IsExact reports whether a search has a field or a phrase, whose punctuation is meant.
+// IsExact reports whether a search has a field or a phrase, in which case its punctuation is intended.
 func IsExact(search string) bool {
 	return slices.ContainsFunc(parseSearch(search), func(t term) bool { return t.field != "" || t.isPhrase })
 }
@@ -78,7 +78,7 @@ func AsLabels(search string) string {
 	return strings.Join(texts, " ")
 }
 
-// indexed returns what may be the prefix of an id, or a label as name=value.
+// indexed returns the text to look up in the indexes, as the prefix of an id or as a label in the form name=value.
 func (t term) indexed() string {
 	if t.field != "" {
 		return t.field + "=" + t.text
@@ -86,7 +86,7 @@ func (t term) indexed() string {
 	return t.text
 }
 
-// matches gets the texts of the row as [folded] returns them.
+// matches reports whether a row matches the term. texts must be the row's texts as [folded] returns them.
 func (t term) matches(row *Row, labels []store.Label, texts string) bool {
 	switch {
 	case hasLabel(labels, t.indexed()):
@@ -131,17 +131,17 @@ func unquoted(value string) string {
 	return value
 }
 
-// isShownAs reports whether a text is a value, or the beginning of one with the mark of a cut.
+// isShownAs reports whether text equals value, or is the beginning of value followed by an ellipsis.
 func isShownAs(value, text string) bool {
 	value, text = spaced(value), spaced(text)
 	beginning, isCut := strings.CutSuffix(strings.ReplaceAll(text, "…", "..."), "...")
 	return value == text || isCut && beginning != "" && strings.HasPrefix(value, beginning)
 }
 
-// hasPieces reports whether a text has a part, in which each mark of a cut may stand for anything.
+// hasPieces reports whether text contains part. Each ellipsis in part matches any text.
 func hasPieces(text, part string) bool {
 	pieces := cutMark.Split(part, -1)
-	if strings.TrimSpace(strings.Join(pieces, "")) == "" { // marks alone would match every row
+	if strings.TrimSpace(strings.Join(pieces, "")) == "" { // ellipses alone would match every row
 		return strings.Contains(text, part)
 	}
 	for _, piece := range pieces {
@@ -171,7 +171,8 @@ func hasPhrase(text, phrase string) bool {
 	}
 }
 
-// isWithinWord is about a place in a text in lower case. Scripts without case often have no spaces, so any place may end a word.
+// isWithinWord reports whether the offset at is inside a word of text, which must be in lower case. Scripts without
+// case often have no spaces, so in them any offset may end a word.
 func isWithinWord(text string, at int) bool {
 	before, _ := utf8.DecodeLastRuneInString(text[:at])
 	after, _ := utf8.DecodeRuneInString(text[at:])

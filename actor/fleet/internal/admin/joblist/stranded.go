@@ -12,7 +12,8 @@ import (
 // mostStranded is how many waiting events are read, which is as many as the fleet's status counts.
 const mostStranded = 5000
 
-// Stranded tells which runs of one list wait for other code. Its zero value is ready for use, and reads the database at most once.
+// Stranded finds the runs of one list that wait for other code. Its zero value is ready for use, and reads the database
+// at most once.
 type Stranded struct{ reasons map[string]string }
 
 // Mark sets [Row.AwaitedCode].

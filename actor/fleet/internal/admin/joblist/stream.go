@@ -10,25 +10,26 @@ import (
 	"github.com/quorate/quorate/internal/sql/jobrows"
 )
 
-// stream gives rows of one table in the order of their keys, the greatest first. It reads in batches that
-// double, so a page costs little more than it holds, and a search takes few requests.
+// stream yields the rows of one table in the order of their keys, the greatest first. It reads in batches that double,
+// so a page reads little more than it holds, and a search takes few requests.
 type stream struct {
 	load func(context.Context, []tables.JobKey) (tables.JobRows, error)
-	// ranges are those that may have more keys, and keys are those that were read from any and not loaded yet, in order.
+	// ranges are the index ranges that may have more keys. keys are the keys read from them whose rows are not loaded
+	// yet, in order.
 	ranges []tables.RangeBelow
 	keys   []tables.JobKey
-	// passed are the keys that another stream gives.
+	// passed holds the keys to skip, because another stream yields them.
 	passed map[tables.JobKey]bool
 	// floor is the lowest order that a key may have.
 	floor int64
 	batch int
 
-	// matches were loaded and not taken yet.
+	// matches are the loaded rows that match, and that the page has not taken yet.
 	matches []match
 	// loaded is the last key that was loaded, and backTo the time of the last row.
 	loaded tables.JobKey
 	backTo time.Time
-	// read and bytes count what was loaded, and mostRead bounds the first.
+	// read and bytes count the rows and bytes loaded so far. mostRead is the limit for read.
 	read, bytes, mostRead int
 }
 
@@ -42,7 +43,7 @@ func descending(a, b tables.JobKey) int {
 	return cmp.Or(cmp.Compare(b.Order, a.Order), cmp.Compare(b.ID, a.ID), cmp.Compare(b.Place, a.Place))
 }
 
-// add adds keys, but for those that an earlier page has passed.
+// add adds keys, except for those that are before the cursor, in s.passed or below the floor.
 func (s *stream) add(keys []tables.JobKey) {
 	for _, k := range keys {
 		if descending(s.loaded, k) < 0 && !s.passed[k] && k.Order >= s.floor {
@@ -59,12 +60,12 @@ func (s *stream) addRange(r tables.JobRange) {
 
 func (s *stream) hasUnread() bool { return len(s.keys) > 0 || len(s.ranges) > 0 }
 
-// hasStopped reports whether it has reached a bound, with nothing in hand.
+// hasStopped reports whether the stream has no matches left, and has reached a limit before its end.
 func (s *stream) hasStopped() bool {
 	return len(s.matches) == 0 && s.hasUnread() && (s.read >= s.mostRead || s.bytes >= mostBytes)
 }
 
-// place returns where the next page goes on.
+// place returns the key after which the next page continues.
 func (s *stream) place() tables.JobKey {
 	if len(s.matches) > 0 {
 		return s.matches[0].before
@@ -72,7 +73,7 @@ func (s *stream) place() tables.JobKey {
 	return s.loaded
 }
 
-// needsBatch reports whether it has nothing in hand, and may read on.
+// needsBatch reports whether the stream has no matches left, and may read more.
 func (s *stream) needsBatch() bool { return len(s.matches) == 0 && s.hasUnread() && !s.hasStopped() }
 
 func (r *reader) readBatch(ctx context.Context, s *stream) error {
@@ -114,7 +115,8 @@ func (r *reader) judge(s *stream, it *tables.JobRow, turns []jobrows.FailedTurn)
 	}
 }
 
-// nextKeys returns the n greatest keys that are left, or all. It reads on in each range that may have one of them.
+// nextKeys returns the n greatest remaining keys, or all if there are fewer. It reads more of each range that may hold
+// one of them.
 func (r *reader) nextKeys(ctx context.Context, s *stream, n int) ([]tables.JobKey, error) {
 	for {
 		var short, others []tables.RangeBelow

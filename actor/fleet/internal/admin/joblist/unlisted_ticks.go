@@ -11,7 +11,7 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// mostSchedules bounds how many periodic jobs [UnlistedTicks] looks at.
+// mostSchedules bounds how many periodic jobs [UnlistedTicks] reads.
 const mostSchedules = 200
 
 // UnlistedTick is a failed tick of a periodic job without history. Such a tick is a timer, so no list of jobs has it.
@@ -20,7 +20,7 @@ type UnlistedTick struct {
 	ID, Definition string
 }
 
-// Remark tells an operator that the tick is left out.
+// Remark returns a sentence for the operator, saying that the tick is left out.
 func (t UnlistedTick) Remark() string {
 	return fmt.Sprintf("Left out: a failed tick of the periodic job %q. Ticks are jobs only with fleet.WithHistory.", t.Definition)
 }

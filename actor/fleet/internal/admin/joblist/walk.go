@@ -12,21 +12,21 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// A job's place in a list by time changes when it ends or is retried, so a reader of that list may miss it or meet it twice. But
-// its id never changes. So whoever needs each job once walks through the ids, and reads the jobs of each on one snapshot. Only
-// an id with over a thousand jobs, or megabytes of them, takes several reads.
+// A job's place in a list by time changes when it ends or is retried, so a reader of that list may miss it or meet it
+// twice. But its id never changes. A reader that needs each job once therefore walks through the ids, and reads the
+// jobs of each id in one snapshot. Only an id with over a thousand jobs, or megabytes of them, takes several reads.
 
 // walker reads jobs in descending order of their ids and ranks.
 type walker struct {
 	*idFinder
 	withoutDone bool
-	// unread are at the ids that were found so far.
+	// unread holds the spans of jobs still to be read at the ids found so far.
 	unread []tables.JobSpan
 	// width is how many ids the next read takes, and mostIDs bounds that.
 	width, mostIDs int
 }
 
-// visited is a job at an id that a walker has come to.
+// visited is a job at an id that a walker has reached.
 type visited struct {
 	Row
 	isSelected bool
@@ -48,7 +48,7 @@ func newWalker(ctx context.Context, s *store.Store, q Query, width int) (*walker
 
 func (w *walker) hasMore() bool { return len(w.unread) > 0 || !w.isAtEnd }
 
-// read returns some more jobs, which may be none although it has more.
+// read returns more jobs. The result may be empty even if hasMore is still true.
 func (w *walker) read(ctx context.Context) ([]visited, error) {
 	rows, err := w.readRows(ctx)
 	if err == nil {
@@ -109,7 +109,7 @@ func ReadByID(ctx context.Context, s *store.Store, q Query) (page Page, _ error)
 		}
 		w.unread = []tables.JobSpan{{ID: at.ID, To: at.Rank}}
 		w.unseen.Below = at.ID
-		w.isAtEnd = at.ID == "" // another service can send to that, and no id is below it
+		w.isAtEnd = at.ID == "" // another service can send to the empty id, and no id is below it
 	}
 	for row, err := range w.selected(ctx) {
 		if err != nil {
@@ -160,10 +160,10 @@ func (w *walker) selected(ctx context.Context) iter.Seq2[Row, error] {
 	}
 }
 
-// Group is the jobs of one id, the latest first, without their inputs.
+// Group holds the jobs of one id, the latest first, without their inputs.
 type Group struct {
 	ID string
-	// Selected are those that a query lists, and Others the rest.
+	// Selected are the jobs that a query selects, and Others the rest.
 	Selected, Others []Row
 }
 
@@ -171,13 +171,14 @@ type Group struct {
 type Grouping struct {
 	// MostIDs is how many ids it reads at a time.
 	MostIDs int
-	// WithAllOthers adds the earlier jobs that have not failed to the others.
+	// WithAllOthers includes in [Group.Others] the earlier jobs that have not failed.
 	WithAllOthers bool
 	// WithRecords keeps [Row.Record], and with it the inputs of finished jobs.
 	WithRecords bool
 }
 
-// Groups gives visit the rows of [All] by id, some ids at a time, until that fails. It reads no job ahead.
+// Groups passes the rows of [All] to visit, grouped by id and in batches, until visit fails. It reads no job before the
+// previous batch has been visited.
 func Groups(ctx context.Context, s *store.Store, q Query, how Grouping, visit func([]Group) error) error {
 	w, err := newWalker(ctx, s, q, how.MostIDs)
 	if err != nil {

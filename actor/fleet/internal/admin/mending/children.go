@@ -14,14 +14,14 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// A run that has failed by a child can go on if it has neither compensated nor acted on that failure. Only its worker can tell
-// that, and has noted in the header which entries a retry reopens.
+// A run that has failed because of a child can continue if it has neither compensated nor acted on that failure. Only
+// its worker can determine this, so the worker lists in the journal's header the entries that a retry reopens.
 //
-// The children are retried first. Then one commit reopens the run, and makes it wait for them again. So a retry that is cut
-// short leaves the run failed, and can be repeated. A child may end before that commit, when the run ignores its end. So the commit
-// wakes each child, and one that has ended tells its parent once more.
+// The children are retried first. Then one commit reopens the run and makes it wait for them again. An interrupted
+// retry therefore leaves the run failed, and can be repeated. A child may end before that commit, while the run still
+// ignores its end. So the commit wakes each child, and a child that has ended notifies its parent again.
 
-// isAwaited reports whether x is a child with which a retry of its failed ancestors would go on.
+// isAwaited reports whether x is a child that a retry of its failed ancestors would wait for again.
 func (r *Retrier) isAwaited(ctx context.Context, x *store.Execution) (bool, error) {
 	if children, isKnown := r.awaited[x.ParentID]; isKnown || x.ParentID == "" {
 		return children[x.ID], nil
@@ -52,7 +52,8 @@ func (r *Retrier) isAwaited(ctx context.Context, x *store.Execution) (bool, erro
 	return children[x.ID], nil
 }
 
-// readReopened returns a run's journal as it is stored, which that of a [Run] is not, and the entries that a retry reopens.
+// readReopened returns a run's journal exactly as it is stored, unlike [Run.Entries], and the entries that a retry
+// reopens.
 func (r *Retrier) readReopened(ctx context.Context, x *store.Execution, h runlog.Header) (journal, reopened []*runlog.Entry, _ error) {
 	journal, err := runlog.Read(ctx, r.Store.Sync(), x, h.Entries)
 	for _, e := range journal {
@@ -63,15 +64,16 @@ func (r *Retrier) readReopened(ctx context.Context, x *store.Execution, h runlog
 	return journal, reopened, err
 }
 
-// reopening is the plan for one run, in the making.
+// reopening builds the plan that reopens one run.
 type reopening struct {
 	*Retrier
-	// step is the run's commit, and before are the plans for its children.
+	// step builds the run's commit. before holds the plans for its children, which are carried out first.
 	step   *effects.Step
 	before []Plan
 }
 
-// reopen returns the plan for a run that has failed by a child, or for such a child that has failed by a step.
+// reopen returns the plan that retries a run which has failed because of a child. It also handles such a child if that
+// is a run which has failed at a step.
 func (r *Retrier) reopen(ctx context.Context, failed *store.Execution, run *Run) Plan {
 	h, _, _ := runlog.HeaderOf(failed)
 	journal, entries, err := r.readReopened(ctx, failed, h)
@@ -95,7 +97,7 @@ func (r *Retrier) reopen(ctx context.Context, failed *store.Execution, run *Run)
 		s.SendUrgent(x.DefinitionID, x.ID, record.RetryKind)
 	} else {
 		h.ForgetFailure()
-		s.SendUrgent(x.DefinitionID, x.ID, record.ResumeKind) // it does nothing to a run that has failed again by then
+		s.SendUrgent(x.DefinitionID, x.ID, record.ResumeKind) // ignored if the run has failed again by then
 	}
 	h.Stamp = ""
 	h.Position = record.Position{Step: record.PositionIn(failed).Step, State: record.StepRunning, Since: time.Now()}
@@ -126,7 +128,7 @@ func (o *reopening) reopenEntries(ctx context.Context, journal, entries []*runlo
 	if err != nil {
 		return err
 	}
-	// Children may have had the same id, and only the latest is still there.
+	// Several children may have used the same id, and only the latest is still stored.
 	rows, places := make(map[string]store.ChildRow), make(map[string]int)
 	for _, row := range all {
 		rows[row.ID] = row
@@ -157,14 +159,14 @@ func (o *reopening) refusal(child *runlog.Entry, why string) error {
 	return refusal{o.step.ID, "retried", fmt.Sprintf("its child %q %s", runlog.BaseName(child.Name), why)}
 }
 
-// reopenChild lets the run wait for a child again. The entry of a cancelled job stays waiting, so the run starts that anew, under
-// the same id and key.
+// reopenChild makes the run wait for a child again. The entry of a cancelled job stays in the state Waiting, so the run
+// starts that job again with the same id and key.
 func (o *reopening) reopenChild(ctx context.Context, e *runlog.Entry, row store.ChildRow, child *store.Execution) error {
 	s := o.step
 	switch {
 	case child.ParentID != s.ID || !record.HasChildToken(child, row.Child.Key):
 		return o.refusal(e, "has lost its id to other work; restart the run")
-	case e.IsCancelledChild && record.PhaseOf(child) == record.Queued: // after a retry that was cut short
+	case e.IsCancelledChild && record.PhaseOf(child) == record.Queued: // left by an interrupted retry
 		return nil
 	case child.Status == store.StatusCancelled && !e.IsCancelledChild:
 		return o.refusal(e, "was cancelled after it had failed; restart the run")

@@ -14,7 +14,7 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// MendJob runs the failed job with a key again, whether it is the last one of its id or an earlier one.
+// MendJob runs the failed job with the given key again, whether it is the last job of its id or an earlier one.
 func (m Mender) MendJob(ctx context.Context, id, key string) error {
 	if err := names.Check("id", id, names.Longest); err != nil {
 		return err
@@ -35,7 +35,7 @@ func (m Mender) MendJob(ctx context.Context, id, key string) error {
 		return ifLast
 	}
 
-	// In this order, a job that the next one replaces meanwhile is not missed.
+	// The history is searched second, so that a job is not missed if its successor moves it there meanwhile.
 	switch err := m.requeueEarlier(ctx, id, key, present); err {
 	case errNoEarlierJob:
 		return ifLast
@@ -85,8 +85,9 @@ func (m Mender) requeueEarlier(ctx context.Context, id, key, present string) err
 
 const laterJobRuns = "a later job runs at its id, or is about to; try again when that one has ended or failed"
 
-// runBehindLaterJobs is for the last failed job of an id, which is still its execution. The mend commits that, so a later job that
-// is in its function meanwhile could not store its end, and would run twice.
+// runBehindLaterJobs returns the plan for the last failed job of an id, which is still stored as the id's execution. It
+// refuses if a later job may be running. The mend changes the execution, so that job could not store its end and would
+// run twice.
 func (m Mender) runBehindLaterJobs(ctx context.Context, s *Subject, job record.Job) Plan {
 	start, err := startAgain(s.x, job)
 	if err != nil {
@@ -101,7 +102,8 @@ func (m Mender) runBehindLaterJobs(ctx context.Context, s *Subject, job record.J
 	return m.requeue(s, start)
 }
 
-// mayRunLaterJob cannot go by the notes alone, since an attempt has none in its first second.
+// mayRunLaterJob reports whether a later job may be running at the id of s. The notes in the inbox are not enough to
+// decide this, since an attempt has no note during its first second.
 func (m Mender) mayRunLaterJob(ctx context.Context, s *Subject) (bool, error) {
 	now := time.Now()
 	isRunning := func(e *store.InboxEntry) bool { return !e.Parked && facts.IsRunning(e.Error, now) }

@@ -10,8 +10,9 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// MendSparingFailedJobs is [Mend] for those who have not asked for jobs that have ended, whose work OnJobFailure may
-// have undone. It still replays the earlier jobs that are parked at such an id.
+// MendSparingFailedJobs is like [Mend], but does not run a job again that has ended as failed, since OnJobFailure may
+// have undone its work. It is for callers that have not asked for such jobs. It still replays the earlier jobs that are
+// parked at the id.
 func MendSparingFailedJobs(m Mender, ctx context.Context, s *Subject) Plan {
 	p := Mend(m, ctx, s)
 	if !p.HasFailedJob {
@@ -25,8 +26,8 @@ func MendSparingFailedJobs(m Mender, ctx context.Context, s *Subject) Plan {
 	return p
 }
 
-// runAgainAndReplay is runAgain that also replays the earlier jobs that are parked at the id. They follow the commit, since
-// the end of any of them would make the failed job an earlier one.
+// runAgainAndReplay is like runAgain, but also replays the earlier jobs that are parked at the id. It replays them
+// after the commit, since the end of any of them would move the failed job to the id's history.
 func (m Mender) runAgainAndReplay(s *Subject, job record.Job, earlier []*store.InboxEntry) Plan {
 	p := m.runAgain(s, job)
 	switch {
@@ -45,7 +46,7 @@ func (m Mender) runAgainAndReplay(s *Subject, job record.Job, earlier []*store.I
 	return p
 }
 
-// runAgain is for a job that has ended as failed, and is named by its id alone.
+// runAgain returns the plan for a job that has ended as failed, and that the operator has named by its id alone.
 func (m Mender) runAgain(s *Subject, job record.Job) Plan {
 	start, err := startAgain(s.x, job)
 	if err != nil {
@@ -57,15 +58,15 @@ func (m Mender) runAgain(s *Subject, job record.Job) Plan {
 	return m.requeue(s, start)
 }
 
-// requeue makes the failed job of a subject queued and sends its start once more. That is one commit, so of two operators only
-// one succeeds.
+// requeue returns the plan that makes the failed job of s queued and sends its start again. Both happen in one commit,
+// so only one of two concurrent operators succeeds.
 func (m Mender) requeue(s *Subject, start store.Send) Plan {
 	p := Plan{Condition: failed, Cause: s.x.Error, HasFailedJob: true}
 	p.do = func(ctx context.Context) error { return m.Commit(ctx, requeueCommit(s.x, start)) }
 	return p
 }
 
-// requeueing returns that commit.
+// requeueCommit returns the commit that makes the failed job x queued and sends start.
 func requeueCommit(x *store.Execution, start store.Send) *store.Commit {
 	send := dueNow(start)
 	c := &store.Commit{Execution: record.Requeued(x), Sends: []store.Send{send}}
@@ -86,7 +87,7 @@ func WhyFinal(x *store.Execution) string {
 	return Why(err)
 }
 
-// startAgain returns the start that runs the failed job x again, or the refusal.
+// startAgain returns the start event that runs the failed job x again, or a refusal.
 func startAgain(x *store.Execution, job record.Job) (store.Send, error) {
 	start, kept := job.StartAgain()
 	if !kept {
@@ -98,13 +99,14 @@ func startAgain(x *store.Execution, job record.Job) (store.Send, error) {
 	return store.Send{DefinitionID: x.DefinitionID, ExecutionID: x.ID, Event: start}, nil
 }
 
-// dueNow gives such a start a due time. It keeps the time of its first send, and would otherwise count as late since then.
+// dueNow sets the due time of a repeated start to now. The event retains the time of its first send, and would
+// otherwise count as late since then.
 func dueNow(start store.Send) store.Send {
 	start.At = time.Now().Truncate(time.Millisecond)
 	return start
 }
 
-// failedJob returns what the subject has kept, if it is a job that has ended as failed.
+// failedJob returns the stored record of the job, if s is a job that has ended as failed.
 func (s *Subject) failedJob() (record.Job, bool) {
 	if !s.hasFailed() {
 		return record.Job{}, false

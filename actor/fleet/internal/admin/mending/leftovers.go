@@ -15,20 +15,20 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// A failed run leaves executions at ids that it has chosen: children, and runs that it has begun by a call. A second
-// try would find those ids taken, or get outcomes that have been compensated since. So a restart deletes them.
-// Their children at generated ids go with them, since no erasure would find those any more.
+// A failed run leaves executions at ids that it has chosen: its children, and runs that it has started with a call.
+// After a restart, the run would find those ids taken, or get outcomes that have since been compensated. So a restart
+// deletes these executions. It also deletes their children at generated ids, which no erasure could find afterwards.
 
-// offspring is a child or a call.
+// startedWork is a child that an execution has spawned, or a call that it has sent. That execution is its starter.
 type startedWork struct {
 	id string
-	// mark is that of a child at a chosen id, and call the id of a call. A child at a generated id has neither.
+	// token identifies a child at a chosen id, and call is the id of a call. A child at a generated id has neither.
 	token, call string
-	// losesStarter tells that the restart deletes the execution that has begun it.
+	// losesStarter is true if the restart deletes the starter.
 	losesStarter bool
 }
 
-// isOwn reports whether x is what its maker has begun, and nobody else's.
+// isOwn reports whether x is the execution that starter has started, and serves nobody else.
 func (o startedWork) isOwn(x *store.Execution, starter string) bool {
 	if o.call != "" {
 		return record.ServesOnly(x, o.call)
@@ -36,7 +36,8 @@ func (o startedWork) isOwn(x *store.Execution, starter string) bool {
 	return x.ParentID == starter && record.HasChildToken(x, o.token)
 }
 
-// mustBeDeleted reports whether x would be in the way of a second try that chooses the same id, or would be left without a parent.
+// mustBeDeleted reports whether x would block a restarted run that chooses the same id, or would be left without a
+// parent.
 func (o startedWork) mustBeDeleted(x *store.Execution) bool {
 	if o.token == "" && o.call == "" {
 		return o.losesStarter
@@ -44,26 +45,28 @@ func (o startedWork) mustBeDeleted(x *store.Execution) bool {
 	return !record.IsReusable(x)
 }
 
-// leftovers is the search for such executions.
+// leftovers is the search for the executions that a restart must delete.
 type leftovers struct {
 	Mender
 	seen map[string]bool
-	// finished has each execution behind its own offspring, so deletions that are cut short can be repeated.
+	// finished lists the executions to delete. Each comes after the work that it has started, so that an interrupted
+	// deletion can be repeated.
 	finished []store.Summary
-	// running is a child that has to go and has not ended, or "".
+	// running is the id of a child that must be deleted but has not ended, or "".
 	running string
-	// opaque is a descendant whose own offspring cannot all be found, or "". It is gone, or has continued as new.
+	// opaque is the id of a descendant whose started work cannot all be found, or "". That happens if the descendant is
+	// gone, or has continued as new.
 	opaque string
 }
 
-// findLeftovers goes through all that descends from a failed try.
+// findLeftovers searches all descendants of the failed run x.
 func (m Mender) findLeftovers(ctx context.Context, x *store.Execution, run *Run) (*leftovers, error) {
 	l := &leftovers{Mender: m, seen: map[string]bool{x.ID: true}}
 	all, err := l.workStartedBy(ctx, x, run)
 	if err != nil {
 		return nil, err
 	}
-	// The second try does not repeat the children of earlier rounds. The journal lacks those.
+	// A restart does not repeat the children of earlier rounds, which are not in the journal.
 	begun := make(map[string]bool)
 	for _, e := range run.Entries {
 		begun[e.Child] = true
@@ -72,7 +75,8 @@ func (m Mender) findLeftovers(ctx context.Context, x *store.Execution, run *Run)
 	return l, l.search(ctx, x, all)
 }
 
-// workStartedBy takes a nil run for an execution without a journal.
+// workStartedBy returns the children of starter, and the calls that it has sent. The calls are read from run, which is
+// nil if starter has no journal.
 func (l *leftovers) workStartedBy(ctx context.Context, starter *store.Execution, run *Run) ([]startedWork, error) {
 	family := effects.NewFamily(ctx, l.Store.Sync(), starter)
 	children, err := family.All(nil)
@@ -94,7 +98,7 @@ func (l *leftovers) workStartedBy(ctx context.Context, starter *store.Execution,
 	return all, nil
 }
 
-// search visits those of a maker's offspring that are still its own.
+// search loads the executions in all, and visits those that still belong to starter.
 func (l *leftovers) search(ctx context.Context, starter *store.Execution, all []startedWork) error {
 	for some := range slices.Chunk(all, batch) {
 		for i, load := range process.LoadAll(ctx, l.Store, some, func(o startedWork) string { return o.id }) {
@@ -116,7 +120,7 @@ func (l *leftovers) search(ctx context.Context, starter *store.Execution, all []
 
 func (l *leftovers) visit(ctx context.Context, o startedWork, x *store.Execution) error {
 	l.seen[x.ID] = true
-	if o.call != "" && !x.Status.Finished() { // the second try joins it
+	if o.call != "" && !x.Status.Finished() { // the restarted run joins it
 		return nil
 	}
 	run, err := l.ReadRun(ctx, x)
@@ -147,7 +151,7 @@ func (l *leftovers) visit(ctx context.Context, o startedWork, x *store.Execution
 	return nil
 }
 
-// findUnhandled returns an event of the application that would be deleted with one of those that have finished, or nil.
+// findUnhandled returns an event of the application that would be deleted with an execution in l.finished, or nil.
 func (l *leftovers) findUnhandled(ctx context.Context) (*store.InboxEntry, error) {
 	for some := range slices.Chunk(l.finished, batch) {
 		ids := make(map[string][]string)
@@ -173,7 +177,7 @@ func (l *leftovers) findUnhandled(ctx context.Context) (*store.InboxEntry, error
 	return nil, nil
 }
 
-// remove deletes those that have finished.
+// remove deletes the executions in l.finished.
 func (l *leftovers) remove(ctx context.Context) error {
 	for _, it := range l.finished {
 		if err := l.Delete(ctx, it, true); err != nil && !errors.Is(err, store.ErrNotFound) {

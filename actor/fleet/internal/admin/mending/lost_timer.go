@@ -7,8 +7,8 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 )
 
-// restoreTimer returns the plan for a run whose timer is gone, and whether it is one. A turn that a wake event brings
-// sets the timer anew.
+// restoreTimer reports whether a run's timer is lost, and returns the plan that restores it. The plan sends a wake
+// event, whose turn sets the timer again. After a failed read it returns true, and a plan with the error.
 func (m Mender) restoreTimer(ctx context.Context, s *Subject) (Plan, bool) {
 	isLost, err := lookup.HasLostTimer(ctx, m.Store.Sync(), s.x)
 	if !isLost {

@@ -17,7 +17,7 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// The values of [Plan.Condition] for what can go on.
+// The values of [Plan.Condition] for an execution that can continue.
 const (
 	retrying = "retrying"
 	parked   = "parked"
@@ -25,7 +25,7 @@ const (
 	hung     = "hung"
 )
 
-// Mend retries whatever holds an execution up.
+// Mend is the [Action] that retries whatever blocks an execution.
 func Mend(m Mender, ctx context.Context, s *Subject) Plan {
 	refuse := func(why string) Plan { return Plan{Err: refusal{s.ID, "mended", why}} }
 	phase := record.Queued
@@ -77,12 +77,13 @@ func Mend(m Mender, ctx context.Context, s *Subject) Plan {
 	return refuse("nothing of it is parked or waits for another attempt")
 }
 
-// abandonHungSteps lets the turn of a run stop waiting for its hung steps, and try them again.
+// abandonHungSteps returns the plan that makes a run's turn stop waiting for its hung steps, and try them again.
 func (m Mender) abandonHungSteps(x *store.Execution, at record.Position) Plan {
 	return Plan{Condition: hung, Cause: `step "` + at.Step + `": ` + at.Error, do: m.urgentSender(x.DefinitionID, x.ID, record.WakeKind, record.Wake{Hung: true})}
 }
 
-// sending returns what sends an event. It is urgent like a replayed one, so that an index finds it.
+// urgentSender returns a function that sends an event. The event is urgent, like a replayed one, so that an index finds
+// it.
 func (m Mender) urgentSender(definition, id, kind string, data any) func(context.Context) error {
 	return func(ctx context.Context) error {
 		return overtime.Submit(ctx, func() *actor.DoneFuture { return m.SendUrgent(ctx, definition, id, kind, data) })
@@ -94,14 +95,14 @@ func isHung(e *store.InboxEntry) bool {
 	return !e.Parked && inboxrow.IsHung(note)
 }
 
-// abandon lets the owner stop waiting for the hung handler of an event, and call it again.
+// abandonHungHandler returns the plan that makes the owner stop waiting for the hung handler of e, and call it again.
 func (m Mender) abandonHungHandler(e *store.InboxEntry) Plan {
 	return Plan{Condition: hung, Cause: `the handler of "` + words.Kind(e) + `" goes on after its timeout`,
 		do: m.urgentSender(e.DefinitionID, e.ExecutionID, record.WakeKind, record.Wake{GivenUp: e.Seq})}
 }
 
-// beginning keeps the events that begin an execution, and those that were parked behind them. Any other would
-// be parked again, or dropped as a stray. x may be nil.
+// beginningEvents returns the events that begin an execution, the events that were parked behind them, and published
+// messages. Any other event would be parked again, or dropped as a stray. x may be nil.
 func (m Mender) beginningEvents(x *store.Execution, events []*store.InboxEntry) (kept []*store.InboxEntry) {
 	for _, e := range events {
 		reason := record.ReasonIn(e.Error)
@@ -125,7 +126,7 @@ func replay(events []*store.InboxEntry) Plan {
 	return p
 }
 
-// RetryStep lets the run of a workflow go on from the step that failed.
+// RetryStep is the [Action] that continues a workflow run from the step that failed.
 func RetryStep(m Mender, _ context.Context, s *Subject) Plan {
 	switch {
 	case s.x == nil && s.Status != record.StatusQueued:
@@ -147,11 +148,11 @@ func isHaltedRun(x *store.Execution) bool {
 	return record.PhaseOf(x) == record.Halted && record.RunParkedBy(x) != ""
 }
 
-// retry is for a run that has failed at a step, or has one in backoff.
+// retry returns the plan for a run that has failed at a step, or has a step in backoff.
 func (m Mender) retry(s *Subject) Plan {
 	x := s.x
 	if !s.hasFailed() {
-		// Resume would commit, and so interrupt a step that is running beside this one.
+		// Resume would commit, and so interrupt a step that runs concurrently with this one.
 		p := Plan{Condition: retrying, do: m.urgentSender(x.DefinitionID, x.ID, record.WakeKind, nil)}
 		if i := slices.IndexFunc(s.run.Entries, func(e *runlog.Entry) bool { return e.Name == s.run.RetryFrom && e.Error != nil }); i >= 0 {
 			p.Cause = `step "` + s.run.RetryFrom + `": ` + s.run.Entries[i].Error.Text
@@ -170,7 +171,7 @@ func (m Mender) retry(s *Subject) Plan {
 	return p
 }
 
-// unhalt replays the event that has halted an execution.
+// unhalt returns the plan that replays the event which has halted an execution.
 func (m Mender) unhalt(s *Subject) Plan {
 	x := s.x
 	halts := func(e *store.InboxEntry) bool { return record.IsHaltedBy(x, e) }
@@ -186,7 +187,7 @@ func (m Mender) unhalt(s *Subject) Plan {
 		} else if e != nil { // it was replayed already
 			return m.Replay(ctx, e.Seq)
 		}
-		if now, err := m.Store.Load(ctx, x.ID).Await(ctx); err != nil || now.Version != x.Version { // and handled
+		if now, err := m.Store.Load(ctx, x.ID).Await(ctx); err != nil || now.Version != x.Version { // it was replayed and handled
 			return err
 		}
 		return m.Resume(ctx, x.ID) // it was discarded, and any other turn also runs the step

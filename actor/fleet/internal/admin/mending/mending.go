@@ -1,5 +1,6 @@
-// Package mending has the actions that depend on more than an execution's status: mend, retry-step and restart.
-// Each makes a plan for an execution, or refuses. So what an operator is asked about is what is done.
+// Package mending implements the actions that depend on more than an execution's status: mend, retry-step and restart.
+// Each action returns a plan for an execution, or a refusal. Previews and changes use the same plans, so an operator
+// confirms exactly what is then done.
 package mending
 
 import (
@@ -17,15 +18,15 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// Mender acts through one process.
+// Mender makes and carries out plans through one process.
 type Mender struct {
 	control.Operator
 	Queued queued.Reader
-	// ReadRun returns nil for an execution without a journal.
+	// ReadRun reads the journal of an execution. It returns nil if there is none.
 	ReadRun func(context.Context, *store.Execution) (*Run, error)
 }
 
-// Run is the run of a workflow.
+// Run is the journal of a workflow run.
 type Run struct {
 	Entries []*runlog.Entry
 	// RetryFrom and NoRetry are as in fleet.Journal.
@@ -37,19 +38,19 @@ type Action func(Mender, context.Context, *Subject) Plan
 
 // Plan is what an action would do to an execution.
 type Plan struct {
-	// Err is why it would do nothing. A refusal matches [store.ErrConflict].
+	// Err is the reason why the action would do nothing. A refusal matches [store.ErrConflict].
 	Err error
-	// Condition is how the execution stands, such as "parked", and Cause the error behind that.
+	// Condition describes the execution's state, such as "parked". Cause is the error that led to that state.
 	Condition, Cause string
 	// CreatedAt is zero unless the execution is stored.
 	CreatedAt time.Time
-	// HasFailedJob tells that the execution is a job that has ended as failed, and that [Mend] would run again.
+	// HasFailedJob is true if the execution is a job that has ended as failed, and that [Mend] would run again.
 	HasFailedJob bool
-	// IsAbandoned tells that this job is a child which its run has given up: see [Ancestors.WhyAbandoned].
+	// IsAbandoned is true if that job is a child which its run has given up: see [Ancestors.WhyAbandoned].
 	IsAbandoned bool
 
 	replay []int64
-	do     func(context.Context) error // or nil
+	do     func(context.Context) error // runs after the replay, and may be nil
 }
 
 // Replays returns the sequence numbers of the events that the action would try again.
@@ -63,7 +64,7 @@ func (refusal) Unwrap() []error { return []error{store.ErrConflict, engine.ErrNo
 // batch is how many executions are read and changed at a time.
 const batch = 250
 
-// Plans returns one for each of a list. It only reads.
+// Plans returns the action's plan for each execution in list. It changes nothing.
 func (m Mender) Plans(ctx context.Context, a Action, list []store.Summary) (plans []Plan, _ error) {
 	for part := range slices.Chunk(list, batch) {
 		subjects, err := m.read(ctx, part)
@@ -93,7 +94,8 @@ func (m Mender) Do(ctx context.Context, a Action, it store.Summary) error {
 	return m.carryOut(ctx, plans)[0]
 }
 
-// DoAll applies it to those of a list for which it has a plan, and returns their number and the first error.
+// DoAll applies an action to each execution in list that the action does not refuse. It returns how many it has
+// changed, and the gravest error as chosen by [overtime.Graver].
 func (m Mender) DoAll(ctx context.Context, a Action, list []store.Summary) (n int, first error) {
 	for part := range slices.Chunk(list, batch) {
 		plans, err := m.Plans(ctx, a, part)
@@ -111,7 +113,7 @@ func (m Mender) DoAll(ctx context.Context, a Action, list []store.Summary) (n in
 	return n, first
 }
 
-// carryOut returns the outcome of each plan.
+// carryOut carries out plans concurrently, and returns the outcome of each.
 func (m Mender) carryOut(ctx context.Context, plans []Plan) []error {
 	var seqs []int64
 	for _, p := range plans {
@@ -119,7 +121,7 @@ func (m Mender) carryOut(ctx context.Context, plans []Plan) []error {
 	}
 	replayed := m.Replay(ctx, seqs...)
 	outcomes := make([]error, len(plans))
-	var running sync.WaitGroup // they share transactions
+	var running sync.WaitGroup // concurrent commits share transactions
 	for i, p := range plans {
 		outcomes[i] = p.Err
 		if len(p.replay) > 0 {
@@ -133,7 +135,7 @@ func (m Mender) carryOut(ctx context.Context, plans []Plan) []error {
 	return outcomes
 }
 
-// finish does what follows the replay of a plan's events, if it has any.
+// finish runs p.do. The plan's events, if any, have already been replayed.
 func (p Plan) finish(ctx context.Context) error {
 	err := overtime.Change(ctx, p.do)
 	if len(p.replay) > 0 {

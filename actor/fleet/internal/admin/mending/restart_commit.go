@@ -19,7 +19,7 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// commitRestart stores the commit of a restart.
+// commitRestart builds and stores the commit that restarts the failed run s.
 func (m Mender) commitRestart(ctx context.Context, s *Subject) error {
 	input, err := record.Pack(s.run.Entries[0].Value)
 	if err != nil {
@@ -38,8 +38,9 @@ func (m Mender) commitRestart(ctx context.Context, s *Subject) error {
 	step.Check(m.clearStream(ctx, step, s))
 	unread := sendUnreadAgain(step, s)
 
-	// The keys of messages cannot be freed one by one. They stay while one of them keeps a message from arriving twice, or a
-	// repeated start from beginning a further run. What an earlier round has received is in the input already.
+	// The keys of messages cannot be freed individually. They all stay if any of them prevents a message from arriving
+	// twice, or a repeated start from beginning another run. What an earlier round has received is already in the
+	// input.
 	if unread == 0 && s.find(isFromApplication) == nil && !s.hasEarlierWork() {
 		step.Check(m.freeKeys(ctx, step))
 	} else {
@@ -51,8 +52,8 @@ func (m Mender) commitRestart(ctx context.Context, s *Subject) error {
 	return m.Commit(ctx, &step.Commit)
 }
 
-// hasEarlierWork reports whether work that has succeeded came before the failed try at its id: earlier runs, or earlier rounds
-// of its own. A restart does not repeat that work, so all that it has left stays.
+// hasEarlierWork reports whether successful work preceded the failed run at its id: earlier runs, or earlier rounds of
+// the same run. A restart does not repeat that work, so everything that the work has stored must stay.
 func (s *Subject) hasEarlierWork() bool { return record.IsReusable(s.x) || s.hasContinued() }
 
 func (s *Subject) hasContinued() bool {
@@ -63,7 +64,7 @@ func isFromApplication(e *store.InboxEntry) bool {
 	return !record.IsOwn(e) && !strings.HasPrefix(e.Event.Kind, record.OwnPrefix)
 }
 
-// removeLabels removes those of the failed try.
+// removeLabels removes the labels that the failed run has set.
 func removeLabels(step *effects.Step, s *Subject) {
 	if !s.hasEarlierWork() {
 		tables.RemoveLabels(&step.Commit, s.ID)
@@ -75,7 +76,7 @@ func removeLabels(step *effects.Step, s *Subject) {
 	}
 }
 
-// sendUnreadAgain hands the second try the messages that the first has not received, and returns their number.
+// sendUnreadAgain resends the messages that the failed run has not received, and returns their number.
 func sendUnreadAgain(step *effects.Step, s *Subject) (n int) {
 	send := func(e store.Event) {
 		step.Commit.Sends = append(step.Commit.Sends, store.Send{DefinitionID: s.DefinitionID, ExecutionID: s.ID, Event: e})
@@ -102,7 +103,7 @@ func sendUnreadAgain(step *effects.Step, s *Subject) (n int) {
 	if n == 0 {
 		return 0
 	}
-	for _, e := range s.dueEvents() { // they are later, and must not overtake those messages
+	for _, e := range s.dueEvents() { // these were sent later, and must not overtake the unread messages
 		step.Commit.Take(e)
 		send(e.Event)
 	}
@@ -127,8 +128,8 @@ func (s *Subject) dueEvents() []*store.InboxEntry {
 	return events
 }
 
-// revokeAnswers lets the calls be decided anew that the failed try has accepted, if they are repeated with their keys.
-// Their replies become rejections that pass: see [replies.Passing].
+// revokeAnswers replaces the replies to the calls that the failed run has accepted with temporary rejections: see
+// [replies.Passing]. If such a call is repeated with its key, the restarted run decides it again.
 func revokeAnswers(step *effects.Step, s *Subject) {
 	rejection := process.Rejection{Code: replies.TooLate, Message: "the run was restarted, and has forgotten this call"}
 	for _, e := range s.run.Entries {
@@ -141,7 +142,8 @@ func revokeAnswers(step *effects.Step, s *Subject) {
 	}
 }
 
-// freeKeys lets the second try get the messages and calls again that the first has had under a key.
+// freeKeys removes the Once keys and replies of the failed run, so that the restarted run can receive messages and
+// calls with the same keys.
 func (m Mender) freeKeys(ctx context.Context, step *effects.Step) error {
 	tokens, err := hidden.Of(m.Store.Sync()).KeyTokens(ctx, step.ID)
 	if len(tokens) == 0 {

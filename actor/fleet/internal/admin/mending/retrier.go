@@ -13,22 +13,22 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// Retrier makes the plans that retry some jobs and runs of a list. It remembers what they have in common, so it is for one
-// goroutine and a short time.
+// Retrier makes the plans that retry jobs and runs of a list. It caches what it reads about their parents, so it must
+// be used by one goroutine, and only briefly.
 type Retrier struct {
 	Mender
-	// began is when the retry of the list did. What has failed since then has had its second try.
+	// began is when the retry of the list began. Anything that has failed since then has already been retried.
 	began time.Time
-	// awaited has the children with which failed runs would go on, by the ids of those runs.
+	// awaited holds, by the id of a failed run, the children that a retry of the run would wait for again.
 	awaited map[string]map[string]bool
 }
 
-// Retrier returns one.
+// Retrier returns a Retrier for a retry that started at began.
 func (m Mender) Retrier(began time.Time) *Retrier {
 	return &Retrier{Mender: m, began: began, awaited: make(map[string]map[string]bool)}
 }
 
-// CarryOut does what a plan says.
+// CarryOut carries out one plan.
 func (m Mender) CarryOut(ctx context.Context, p Plan) error { return m.carryOut(ctx, []Plan{p})[0] }
 
 // Why returns the reason of a refusal, or "" for any other error.
@@ -39,18 +39,18 @@ func Why(err error) string {
 
 func notRetried(id, why string) Plan { return Plan{Err: refusal{id, "retried", why}} }
 
-// FailedJobs are some of one id.
+// FailedJobs selects some of the failed jobs of one id.
 type FailedJobs struct {
 	Definition, ID string
-	// Keys name them, in the order in which they are to run.
+	// Keys identifies the jobs, in the order in which they must run.
 	Keys []string
-	// Last is the execution of the id if that is one of them, and otherwise nil.
+	// Last is the execution of the id if it is one of these jobs, and otherwise nil.
 	Last *store.Execution
-	// OthersWait tells that the id may have jobs that have not ended.
+	// OthersWait is true if the id may have jobs that have not ended.
 	OthersWait bool
 }
 
-// Jobs returns a plan for each key. They have to be carried out in their order.
+// Jobs returns a plan for each key. The plans must be carried out in order.
 func (r *Retrier) Jobs(ctx context.Context, jobs FailedJobs) []Plan {
 	plans := make([]Plan, len(jobs.Keys))
 	for i, key := range jobs.Keys {
@@ -65,8 +65,8 @@ func (r *Retrier) Jobs(ctx context.Context, jobs FailedJobs) []Plan {
 		plans[i] = last
 		return plans
 	}
-	// Once the first job runs again, the execution cannot be changed without making that job run twice. So the last job becomes an
-	// earlier one beforehand. After a conflict, a later job has done that.
+	// Once the first job runs again, changing the execution would make that job run twice. So the last job is moved to
+	// the history beforehand. A conflict means that a later job has already moved it.
 	requeueFirst := plans[0].do
 	plans[0].do = func(ctx context.Context) error {
 		if err := r.moveToHistory(ctx, jobs.Last); err != nil && !errors.Is(err, store.ErrConflict) {
@@ -97,7 +97,7 @@ func (r *Retrier) lastJob(ctx context.Context, x *store.Execution, othersWait bo
 	}}
 }
 
-// checkIsIdle refuses if a later job may be in its function at the id of a finished one.
+// checkIsIdle returns a refusal if a later job may be running at the id of the finished job x.
 func (r *Retrier) checkIsIdle(ctx context.Context, x *store.Execution) error {
 	waiting, err := jobrows.StatesAt(ctx, r.Store.Sync(), []string{x.ID})
 	if err != nil || len(waiting[x.ID]) == 0 {
@@ -118,7 +118,7 @@ func (r *Retrier) checkIsIdle(ctx context.Context, x *store.Execution) error {
 	return nil
 }
 
-// vacate makes the id of a failed job queued, and keeps the job as an earlier one.
+// moveToHistory stores the failed job x as an earlier job, and makes its id queued.
 func (m Mender) moveToHistory(ctx context.Context, x *store.Execution) error {
 	c := &store.Commit{Execution: record.Requeued(x)}
 	hidden.Of(m.Store.Sync()).KeepEarlierJob(c, record.EarlierJob(x, 0))

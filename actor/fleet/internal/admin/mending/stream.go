@@ -9,8 +9,9 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/tables"
 )
 
-// clearStream lets the commit of a restart remove what the failed try has emitted. The second has other keys, so a
-// reader would show both. A follower that has read some of it gets a gap, and begins afresh.
+// clearStream adds to the commit of a restart the removal of what the failed run has emitted. The restarted run emits
+// under other keys, so a reader would otherwise show both outputs. A follower that has read some of the removed entries
+// gets a gap, and starts over.
 func (m Mender) clearStream(ctx context.Context, step *effects.Step, s *Subject) error {
 	var from int64
 	if s.hasEarlierWork() {

@@ -16,19 +16,20 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// Subject is what an action knows of an execution.
+// Subject is what an action knows about an execution.
 type Subject struct {
 	store.Summary // as it was listed
 	unreadable    error
 	x             *store.Execution // nil if only events wait, and for a publisher's messages
 	run           *Run
-	// events are those that have failed or hang, in order. For an execution that has failed, they are all.
+	// events holds the events that have failed or hang, in order. If the execution has failed, it holds all of its
+	// events.
 	events []*store.InboxEntry
 }
 
 func (s *Subject) hasFailed() bool { return s.x != nil && s.x.Status == store.StatusFailed }
 
-// stuckEvents returns those that are parked or wait for another attempt.
+// stuckEvents returns the events that are parked or wait for another attempt.
 func (s *Subject) stuckEvents() []*store.InboxEntry {
 	return slices.DeleteFunc(slices.Clone(s.events), func(e *store.InboxEntry) bool { return !e.Parked && e.RetryAt.IsZero() })
 }
@@ -41,8 +42,8 @@ func (s *Subject) find(match func(*store.InboxEntry) bool) *store.InboxEntry {
 	return nil
 }
 
-// awaits reports whether an event of a kind is on its way to an execution that has failed. One for later, such as
-// the request to cancel that is a run's deadline, is not.
+// awaits reports whether a due event of a kind is waiting for the failed execution. Events for a later time do not
+// count, such as the request to cancel that implements a run's deadline.
 func (s *Subject) awaits(kind string) bool {
 	now := time.Now()
 	return s.find(func(e *store.InboxEntry) bool { return e.Event.Kind == kind && !e.Parked && !e.At.After(now) }) != nil

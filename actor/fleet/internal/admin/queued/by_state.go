@@ -19,10 +19,10 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// InState returns a page of the jobs in an open state that q selects, each as the summary of its id. It reads about as
-// many events as a page holds, so the page may be short or empty even if it is not the last. The jobs of each definition
-// come in the order in which they were sent, or with NewestFirst the other way round. Each has its whole last error,
-// which keepsError gets too.
+// InState returns a page of the jobs that q selects in an open state, each as the summary of its id. It reads about as
+// many events as a page holds, so the page may be short or empty even if it is not the last. The jobs of each
+// definition come in the order in which they were sent, or in reverse with NewestFirst. Each summary has the job's
+// whole last error, and is included only if keepsError accepts that error.
 func (r Reader) InState(ctx context.Context, q store.ListQuery, state jobrows.State, keepsError func(string) bool) (page store.Page, err error) {
 	at, err := parsePlace(q.Cursor)
 	if err != nil {
@@ -68,7 +68,7 @@ func (r Reader) InState(ctx context.Context, q store.ListQuery, state jobrows.St
 	return page, nil
 }
 
-// openJobs reads some events and their executions. It keeps the starts of open jobs, in their order.
+// openJobs reads the events in refs and their executions, and returns the open jobs among them, in order.
 func (r Reader) openJobs(ctx context.Context, refs []lookup.Ref) (jobs []*Execution, _ error) {
 	loads := process.LoadAll(ctx, r.Store, refs, func(ref lookup.Ref) string { return ref.ID })
 	stored := make([]*store.Execution, len(refs))
@@ -106,7 +106,8 @@ func isHeldJob(x *store.Execution, start *store.InboxEntry) bool {
 	return !record.HasStarted(x) && !record.IsHaltedBy(x, start) && lifecycle.IsOpenJob(x, start)
 }
 
-// summaryOfJob is summary for a job that may be held. Actions go by the status and the creation of what is stored then.
+// summaryOfJob is like summary, but also handles a job at a suspended or halted id. Such a job gets the status and the
+// creation time of the stored execution, since actions depend on those.
 func (q *Execution) summaryOfJob() store.Summary {
 	it := q.summary()
 	if q.Stored != nil && q.Stored.Status == store.StatusSuspended {

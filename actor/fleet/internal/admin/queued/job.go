@@ -11,8 +11,8 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// Job returns what is stored under an id, and the start of the job whose turn it is there. Either may be nil, but not
-// both.
+// Job returns the execution stored under an id, and the start of the job that is next in line there. Either may be nil,
+// but not both.
 func (r Reader) Job(ctx context.Context, definition, id string) (x *store.Execution, start *store.InboxEntry, err error) {
 	x, err = r.LoadOf(ctx, definition, id)
 	for err == nil {
@@ -27,7 +27,7 @@ func (r Reader) Job(ctx context.Context, definition, id string) (x *store.Execut
 		if x == nil && start == nil {
 			return nil, nil, &store.NotFoundError{ID: id}
 		}
-		// A start that waits was right when it was read. Otherwise a busy id would never let this loop end.
+		// A waiting start was valid when it was read. Checking it again would never end for a busy id.
 		if start != nil || isSameVersion(x, before) {
 			return x, start, nil
 		}
@@ -39,7 +39,8 @@ func isSameVersion(x, before *store.Execution) bool {
 	return x != nil && before != nil && x.Version == before.Version
 }
 
-// nextJob reads only the starts that can be first in line: the oldest plain one, and the first few of the others.
+// nextJob returns the start of the job that is next in line at an id, or nil. It reads only the starts that can be
+// first: the oldest plain one, and the first few of the others.
 func (r Reader) nextJob(ctx context.Context, definition, id string, x *store.Execution) (*store.InboxEntry, error) {
 	const enough = 8
 	events := r.EventsOf(definition, id)

@@ -27,7 +27,8 @@ func check(q store.ListQuery) error {
 	return nil
 }
 
-// ofStored returns q for the store, which does not know that status. All others together stand for any.
+// ofStored returns q without the status queued, which the store does not know. If q names all other statuses, the
+// result has no filter by status.
 func ofStored(q store.ListQuery) store.ListQuery {
 	q.Status = slices.DeleteFunc(slices.Clone(q.Status), func(s store.Status) bool { return s == record.StatusQueued })
 	if slices.Equal(slices.Compact(slices.Sorted(slices.Values(q.Status))), slices.Sorted(slices.Values(record.StoredStatuses))) {
@@ -36,7 +37,7 @@ func ofStored(q store.ListQuery) store.ListQuery {
 	return q
 }
 
-// place is where an execution stands in a list. moved is 0 unless that goes by time.
+// place is the position of an execution in a list. moved is 0 unless the list is ordered by time.
 type place struct {
 	moved int64
 	id    string
@@ -47,7 +48,7 @@ type item struct {
 	store.Summary
 }
 
-// listing is one page in the making.
+// listing builds one page of a list.
 type listing struct {
 	Reader
 	q     store.ListQuery // selects the stored executions
@@ -56,10 +57,10 @@ type listing struct {
 	after *place // nil on the first page
 
 	glance int  // see [Reader.Glance]; 0 reads all events
-	missed bool // events, for that reason
+	missed bool // a glance has left some events unread
 }
 
-// storedPage is the most that is asked of the store at a time.
+// storedPage is the maximum number of executions in one request to the store.
 const storedPage = 1000
 
 // List returns a page of the queued executions that q selects, and of the stored ones in its other statuses. An id that is
@@ -68,8 +69,9 @@ func (r Reader) List(ctx context.Context, q store.ListQuery) (store.Page, error)
 	return (&listing{Reader: r}).page(ctx, q)
 }
 
-// Glance is List for people who wait. No index has events by time, so a list by time reads them all. Here it reads about n
-// of each definition, at the end where the list begins, and tells whether it has missed others.
+// Glance is a quicker List for interactive use. No index orders events by time, so List reads all of them for a list by
+// time. Glance reads about n events per definition, from the end at which the list begins. missed is true if it has
+// left others unread.
 func (r Reader) Glance(ctx context.Context, q store.ListQuery, n int) (page store.Page, missed bool, err error) {
 	l := &listing{Reader: r}
 	narrow := q.IDPrefix != "" || q.ParentID != "" // These filters could match none of the events that a glance reads.
@@ -142,7 +144,7 @@ func (r Reader) Count(ctx context.Context, q store.ListQuery) (store.Count, erro
 
 // read returns the page, and the place where it ends unless it is the last.
 func (l *listing) read(ctx context.Context) (items []item, end *place, err error) {
-	if !l.timed && l.limit <= storedPage { // a full page of stored ones spares the search all ids behind it
+	if !l.timed && l.limit <= storedPage { // a full page of stored executions bounds the ids to search for
 		if _, end, err = l.stored(ctx); err != nil {
 			return nil, nil, err
 		}
@@ -151,7 +153,7 @@ func (l *listing) read(ctx context.Context) (items []item, end *place, err error
 	if err != nil {
 		return nil, nil, err
 	}
-	// After the inbox, so that one that begins meanwhile is not missed.
+	// Stored executions are read after the inbox, so that one which begins meanwhile is not missed.
 	stored, storedEnd, err := l.stored(ctx)
 	if err != nil {
 		return nil, nil, err
@@ -217,8 +219,9 @@ func (l *listing) stored(ctx context.Context) (items []item, end *place, err err
 	}
 }
 
-// queued returns the first queued executions up to an end, if there is one: one more than a page holds. In a list
-// by time, reused has the ids of all that are stored too, at another place.
+// queued returns the first queued executions, at most one more than a page holds. If end is not nil, it stops there. In
+// a list by time, reused holds the ids of the queued executions that are also stored, and so appear at another place
+// too.
 func (l *listing) queued(ctx context.Context, end *place) (items []item, reused map[string]bool, err error) {
 	reused = make(map[string]bool)
 	if len(l.q.Labels) > 0 || !l.q.FinishedBefore.IsZero() {
@@ -279,17 +282,18 @@ func matches(q *store.ListQuery, it *store.Summary) bool {
 	return oldEnough && newEnough
 }
 
-// events is [lowest], unless a glance will do.
+// events returns the events that may begin executions. It glances at them if that is allowed, and otherwise calls
+// [lowest].
 func (l *listing) events(ctx context.Context, ids lookup.Unstarted, most int64) (refs []lookup.Ref, last string, err error) {
 	if !l.timed || l.glance == 0 {
 		return lowest(ctx, ids, most)
 	}
-	latest := l.q.NotMovedSince.IsZero() && (l.q.NewestFirst || l.q.MovedSince.Unix() > 1) // 1970 stands for all, the oldest first
+	latest := l.q.NotMovedSince.IsZero() && (l.q.NewestFirst || l.q.MovedSince.Unix() > 1) // 1970 means all, the oldest first
 	l.missed, err = ids.Glance(ctx, l.glance, latest, func(page []lookup.Ref) { refs = append(refs, page...) })
 	return refs, ids.Last, err
 }
 
-// lowest returns about so many events, those with the lowest ids, and the id up to which these are all.
+// lowest returns about most events, choosing the lowest ids. The result has all events of the ids up to last.
 func lowest(ctx context.Context, ids lookup.Unstarted, most int64) (refs []lookup.Ref, last string, err error) {
 	kept := most
 	err = ids.Scan(ctx, func(page []lookup.Ref) {
@@ -297,7 +301,7 @@ func lowest(ctx context.Context, ids lookup.Unstarted, most int64) (refs []looku
 			sortRefs(refs)
 			ids.Last = refs[most-1].ID
 			refs = slices.DeleteFunc(refs, func(ref lookup.Ref) bool { return ref.ID > ids.Last })
-			kept = int64(len(refs)) // one id may have any number
+			kept = int64(len(refs)) // one id may have any number of events
 		}
 	})
 	return refs, ids.Last, err

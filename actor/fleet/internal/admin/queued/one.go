@@ -11,8 +11,8 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// PhaseOf returns the definition of an id, and its phase as operators see it. x is what is stored under it, or nil
-// if only events wait.
+// PhaseOf returns the definition of an id, and its phase as operators see it. x is the execution stored under the id,
+// or nil if only events wait.
 func (r Reader) PhaseOf(x *store.Execution, waiting []store.InboxEntry) (definition, phase string) {
 	first := slices.IndexFunc(waiting, func(e store.InboxEntry) bool { return r.Begins(x, &e) })
 	switch {
@@ -38,13 +38,14 @@ func (r Reader) PhaseOf(x *store.Execution, waiting []store.InboxEntry) (definit
 	return definition, phase
 }
 
-// Latest returns the run of an id that was accepted last. If that is queued, it has [record.StatusQueued] and no
-// state. Unless the stored one rules that out, it goes through the definition's backlog.
+// Latest returns the run of an id that was accepted last. A queued run has [record.StatusQueued] and no state. Latest
+// searches the definition's backlog, unless the stored execution rules out a queued run.
 func (r Reader) Latest(ctx context.Context, definition, id string) (*store.Execution, error) {
 	return r.latest(ctx, definition, id, lookup.Events.Find)
 }
 
-// LatestStarted is Latest for a job or workflow. Only a start begins one, and an index finds that.
+// LatestStarted is Latest for a job or workflow. Only a start event begins one, and an index finds starts without a
+// search.
 func (r Reader) LatestStarted(ctx context.Context, definition, id string) (*store.Execution, error) {
 	if rules := r.Rules(definition); rules != nil && !rules.Job && !rules.Workflow {
 		return r.Latest(ctx, definition, id)
@@ -80,16 +81,16 @@ func (r Reader) latest(ctx context.Context, definition, id string, find findFunc
 	return x, nil
 }
 
-// ErrQueued is what a definition's Load returns for a queued execution, if it was asked to by [WithQueuedCheck].
+// ErrQueued is returned by a definition's Load for a queued execution, if the context is from [WithQueuedCheck].
 var ErrQueued = fmt.Errorf("the execution is queued: %w", store.ErrNotFound)
 
 type queuedCheckKey struct{}
 
-// WithQueuedCheck asks a definition's Load to tell whether an id is queued. That travels in the context, since the
-// application's own function may stand between the two.
+// WithQueuedCheck returns a context that makes a definition's Load return [ErrQueued] if id is queued. The request
+// travels in the context because the application's own function may sit between the caller and Load.
 func WithQueuedCheck(ctx context.Context, id string) context.Context {
 	return context.WithValue(ctx, queuedCheckKey{}, id)
 }
 
-// WantsQueuedCheck reports whether [WithQueuedCheck] has asked about an id.
+// WantsQueuedCheck reports whether ctx is from [WithQueuedCheck] for id.
 func WantsQueuedCheck(ctx context.Context, id string) bool { return ctx.Value(queuedCheckKey{}) == id }

@@ -10,10 +10,15 @@ type action struct {
 	step
 	// event is the name of the one that is discarded, or of the earlier job that runs again.
 	event string
+	// refused tells that a replay has reported events that it leaves parked.
+	refused bool
 }
 
 // after returns the worlds in which the fleet can come to rest after an action.
 func after(worlds []*world, a action) []*world {
+	if a.verb == replay || a.verb == mend {
+		worlds = slices.DeleteFunc(worlds, func(w *world) bool { return w.refusesReplay() != a.refused })
+	}
 	for _, w := range worlds {
 		w.step++
 		for i := range w.executions {
@@ -158,10 +163,28 @@ func (w *world) reaches(x *execution) bool {
 	return first != nil
 }
 
+// isTooLate reports whether a replay leaves an event parked, because its execution has finished and no handler would get it.
+func (x *execution) isTooLate(e event, reuse bool) bool {
+	if e.place != parked || e.kind != sent || !x.finished() {
+		return false
+	}
+	isAwaitedStart := x.startsChild(e) || e.verb == call && !e.note
+	isForNextRunOrCancelled := reuse && (!e.joined || e.withdrawn)
+	return !isAwaitedStart && !isForNextRunOrCancelled
+}
+
+func (w *world) refusesReplay() bool {
+	return slices.ContainsFunc(w.executions, func(x execution) bool {
+		return slices.ContainsFunc(x.events, func(e event) bool { return x.isTooLate(e, w.rulesOf(&x).reuse) })
+	})
+}
+
 func (x *execution) replay(mend, reuse bool) {
 	var again []event
-	for _, e := range x.events {
-		if e.place == parked && e.withdrawn && x.status != "" && !x.startsChild(e) && (x.begun || x.outcome != "terminated") {
+	for i, e := range x.events {
+		if x.isTooLate(e, reuse) {
+			x.events[i].mended = e.mended || mend
+		} else if e.place == parked && e.withdrawn && x.status != "" && !x.startsChild(e) && (x.begun || x.outcome != "terminated") {
 			x.answer(e.n, "discarded")
 		} else if e.place == parked && !(reuse && x.finished() && e.kind == timer && !e.replayed) {
 			if e.replayed, e.mended, e.joined = true, e.mended || mend, false; !e.exhausted {
@@ -172,7 +195,7 @@ func (x *execution) replay(mend, reuse bool) {
 			again = append(again, e)
 		}
 	}
-	x.events = append(slices.DeleteFunc(x.events, func(e event) bool { return e.place == parked }), again...)
+	x.events = append(slices.DeleteFunc(x.events, func(e event) bool { return e.place == parked && !x.isTooLate(e, reuse) }), again...)
 }
 
 func (w *world) discard(x *execution, e event) {

@@ -267,7 +267,10 @@ func (d *driver) do(st step) (a action, happens bool) {
 			seqs = append(seqs, e.Seq)
 			d.mend(&e, st.verb == mend)
 		}
-		check(f.Replay(d.ctx, seqs...))
+		err := f.Replay(d.ctx, seqs...)
+		if a.refused = errors.Is(err, store.ErrConflict); !a.refused {
+			check(err)
+		}
 	case purge:
 		found, _, err := f.Find(d.ctx, store.ListQuery{}, 100)
 		check(err)

@@ -100,7 +100,7 @@ func (w *world) claim(x *execution, e *event) {
 // rivalOfChild returns another event that a request to cancel may take for the beginning of the run, or nil. A child
 // whose start was interrupted has stored nothing, so its parent may hear either that it was cancelled or that its id is taken.
 func (w *world) rivalOfChild(x *execution, request *event) *event {
-	cancelsUnstoredID := request.kind == cancelRequest && request.mark == 0 && x.status == ""
+	cancelsUnstoredID := request.kind == cancelRequest && request.mark == 0 && request.withdraws == 0 && x.status == ""
 	if !cancelsUnstoredID {
 		return nil
 	}

@@ -16,6 +16,8 @@ func (w *world) deliver(x *execution) {
 	r, e := w.rulesOf(x), w.next(x)
 	active := x.begun && !x.finished()
 	switch {
+	case e.withdraws > 0:
+		x.dropCall(*e)
 	case e.kind == cancelRequest && e.mark > 0:
 		w.cancelChosen(x, e)
 	case e.kind == cancelRequest:
@@ -79,12 +81,13 @@ func (w *world) cancel(x *execution, e *event) {
 		w.begin(x, e)
 	case r.shape == workflow && stored && slices.ContainsFunc(x.events, func(o event) bool { return o.kept && o.landed }):
 		w.cancelAfterStep(x, *e)
-	case r.shape == workflow && stored && x.children != "":
+	case r.shape == workflow && stored && (x.children != "" || x.awaits == ask):
 		accepted := e.accepted
 		x.take(*e, "")
 		if w.cover(x, accepted); x.cancelledIn == 0 {
 			x.cancelledIn, x.status = accepted, running
 			w.cancelChildren(x)
+			w.withdrawCall(x)
 		}
 	default:
 		request := *e

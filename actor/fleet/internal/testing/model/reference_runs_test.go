@@ -37,9 +37,15 @@ func (w *world) deliverToRun(x *execution, e *event) {
 		x.take(*e, "")
 	case e.kind == reply:
 		ours := x.awaits == ask && e.n == x.payload.n
-		if x.take(*e, ""); ours {
+		if x.take(*e, ""); !ours {
+			return
+		}
+		if x.cancelledIn > 0 && end.outcome == "discarded" {
+			w.abort(x, "cancelled", x.cancelledIn)
+		} else {
 			w.finishRun(x, "got "+end.outcome)
 		}
+		x.releaseNextRun()
 	case e.kind == timer && x.awaits == listen:
 		x.take(*e, "")
 		x.state = "timeout"
@@ -236,6 +242,26 @@ func (w *world) call(run *execution, st step) {
 	callee := w.of(st.id)
 	w.add(callee, event{step: st, name: name(st.n), byRun: true})
 	callee.callers = append(callee.callers, caller{event: st.n, run: run.id})
+}
+
+// withdrawCall lets a cancelled run take back its call, if it waits for one.
+func (w *world) withdrawCall(run *execution) {
+	if run.awaits == ask {
+		w.add(w.of(run.payload.start().id), event{kind: cancelRequest, name: "cancel", withdraws: run.payload.n})
+	}
+}
+
+// dropCall handles such a request. OnFailure still answers a call that has failed for good.
+func (x *execution) dropCall(request event) {
+	x.take(request, "")
+	i := slices.IndexFunc(x.events, func(e event) bool { return e.byRun && e.n == request.withdraws })
+	if i < 0 || x.events[i].isBeingUndone() {
+		return
+	}
+	if x.haltedBy == x.events[i].name {
+		x.status, x.haltedBy = running, ""
+	}
+	x.take(x.events[i], "discarded")
 }
 
 // forward brings a run the answer to its call.

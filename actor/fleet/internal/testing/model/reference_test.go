@@ -49,7 +49,7 @@ func (w *world) moves(x *execution) (moves []move) {
 		moves = append(moves, move{func(_ *world, x *execution) { x.take(x.events[i], "discarded") }, true})
 	}
 	// A pause does not hold a request to cancel a job.
-	if i := slices.IndexFunc(x.events, func(e event) bool { return e.kind == cancelRequest }); i >= 0 && r.shape == job && w.up && !w.live(x) {
+	if i := slices.IndexFunc(x.events, func(e event) bool { return e.kind == cancelRequest }); i >= 0 && r.shape == job && w.up && !w.live(x) && x.handler == "" {
 		moves = append(moves, move{func(w *world, x *execution) { w.cancel(x, &x.events[i]) }, true})
 	}
 	for _, e := range x.events { // A worker or the operator removes the parked start of a cancelled job or run.
@@ -58,8 +58,8 @@ func (w *world) moves(x *execution) (moves []move) {
 			moves = append(moves, move{func(_ *world, x *execution) { x.take(e, "discarded") }, true})
 		}
 	}
-	if !w.live(x) {
-		return moves
+	if !w.live(x) { // A pause lets a handler finish.
+		return append(moves, w.movesOfHandler(x)...)
 	}
 	if i := slices.IndexFunc(x.events, func(e event) bool { return e.kind == retryStep && e.place == later }); i >= 0 && x.poked {
 		moves = append(moves, move{func(_ *world, x *execution) { x.poked = false; x.join(&x.events[i]); x.events[i].turn = 0 }, true})
@@ -90,31 +90,7 @@ func (w *world) moves(x *execution) (moves []move) {
 		moves = append(moves, move{(*world).expire, !x.expired})
 	}
 	if x.handler != "" {
-		if !x.slow && !w.frozen {
-			must((*world).complete)
-			if x.status == "" && x.emitter > 0 && len(x.events) > 1 && x.current() != nil && x.current().do == reject { // the next may emit before it is removed
-				must(func(w *world, x *execution) { x.emitter = 0; w.complete(x) })
-			}
-			if e := x.current(); x.void && e != nil && e.do == reject && e.verb == call && !e.exhausted { // that needs no commit
-				must(func(w *world, x *execution) { x.void = false; w.complete(x) })
-			}
-		}
-		if x.emptied { // once its owner looks
-			moves = append(moves, move{func(_ *world, x *execution) { x.interrupt() }, true})
-		}
-		onFailure := x.handler[0] == 'f'
-		if (r.shape == job || r.shape == workflow) && !onFailure && slices.ContainsFunc(x.events, func(e event) bool {
-			return e.kind == cancelRequest && (e.mark == 0 || x.current() != nil && e.mark == x.current().n)
-		}) {
-			must(func(w *world, x *execution) {
-				if e := x.current(); e != nil && r.shape == workflow && !x.void { // the request stays for the next run
-					x.take(*e, "")
-					w.end(x, cancelled, "cancelled")
-				}
-				x.interrupt()
-			})
-		}
-		return moves
+		return append(moves, w.movesOfHandler(x)...)
 	}
 	switch e := w.next(x); {
 	case e != nil:
@@ -156,14 +132,41 @@ func (w *world) moves(x *execution) (moves []move) {
 	return moves
 }
 
-func (w *world) noticePause(*execution) {
-	w.stopped = w.paused
-	for i := range w.executions {
-		if x := &w.executions[i]; !w.live(x) {
-			x.interrupt()
+// movesOfHandler returns what can happen to the handler that runs, if one does.
+func (w *world) movesOfHandler(x *execution) (moves []move) {
+	if x.handler == "" {
+		return nil
+	}
+	must := func(do func(w *world, x *execution)) { moves = append(moves, move{do: do}) }
+	r := w.rulesOf(x)
+	if !x.slow && !w.frozen {
+		must((*world).complete)
+		if x.status == "" && x.emitter > 0 && len(x.events) > 1 && x.current() != nil && x.current().do == reject { // the next may emit before it is removed
+			must(func(w *world, x *execution) { x.emitter = 0; w.complete(x) })
+		}
+		if e := x.current(); x.void && e != nil && e.do == reject && e.verb == call && !e.exhausted { // that needs no commit
+			must(func(w *world, x *execution) { x.void = false; w.complete(x) })
 		}
 	}
+	if x.emptied { // once its owner looks
+		moves = append(moves, move{func(_ *world, x *execution) { x.interrupt() }, true})
+	}
+	onFailure := x.handler[0] == 'f'
+	if (r.shape == job || r.shape == workflow) && !onFailure && slices.ContainsFunc(x.events, func(e event) bool {
+		return e.kind == cancelRequest && e.withdraws == 0 && (e.mark == 0 || x.current() != nil && e.mark == x.current().n)
+	}) {
+		must(func(w *world, x *execution) {
+			if e := x.current(); e != nil && r.shape == workflow && !x.void { // the request stays for the next run
+				x.take(*e, "")
+				w.end(x, cancelled, "cancelled")
+			}
+			x.interrupt()
+		})
+	}
+	return moves
 }
+
+func (w *world) noticePause(*execution) { w.stopped = w.paused }
 
 func (w *world) hasExpired(x *execution) bool {
 	return w.rulesOf(x).retention && x.finished() && (x.endedIn < w.epoch || x.endedEarly)

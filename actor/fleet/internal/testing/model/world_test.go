@@ -71,7 +71,7 @@ type run struct {
 	payload                step   // of a debounce or a workflow
 	spawned                string // the ids of all its children
 	awaits                 deed   // what a workflow does after its step, once it has come to that
-	cancelledIn            int    // the step, if a workflow was cancelled and waits for its child
+	cancelledIn            int    // the step, if a workflow was cancelled and waits for its child or call
 	nextWaits              bool   // a start has come since
 	abortedUpTo            int    // the last step that its Cancel or Terminate covers
 	job                    keptJob
@@ -129,6 +129,8 @@ type event struct {
 	replayed, mended, exhausted, handled bool
 	// mark is the start of the child whose end it tells, or that its parent cancels at a chosen id.
 	mark int
+	// withdraws is the call that a request to cancel is limited to.
+	withdraws int
 	// end is how a child or a run's call has ended. A child's start has the id of its parent there.
 	end struct{ id, status, outcome string }
 }

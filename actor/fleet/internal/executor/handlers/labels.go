@@ -26,5 +26,8 @@ func (ex *Executor) storeFailedLabels() error {
 	}
 	x := ex.Stored.Clone()
 	record.PrepareUnrelatedCommit(x)
+	if x.Version == 0 {
+		record.MarkLabelHolder(x)
+	}
 	return ex.commitBeforeParking(&store.Commit{Execution: x, Labels: ex.batch.failedLabels}, "fleet: a parked job lacks its labels")
 }

@@ -149,8 +149,8 @@ func (w *world) complete(x *execution) {
 			w.succeed(x, *e)
 		default:
 			w.giveUp(x, e)
-			if w.keepLabel(x) {
-				x.status = cmp.Or(x.status, running)
+			if w.keepLabel(x) && x.status == "" {
+				x.status, x.holdsLabels = running, true
 			}
 		}
 	default:

@@ -1,0 +1,104 @@
+package cli
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"testing"
+	"time"
+
+	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/store"
+)
+
+// parkedJob is the job "mail" at the id "m", whose attempts fail unless their input is 0.
+type parkedJob struct {
+	*shop
+	method *fleet.Method[int, int]
+	stop   func()
+}
+
+func (j *parkedJob) send(input int) {
+	_, err := j.method.Send(j.Context(), "m", input).Await(j.Context())
+	j.must(err)
+	time.Sleep(5 * time.Second)
+}
+
+func (j *parkedJob) seq() int64 {
+	parked, err := j.fleet.Parked(j.Context(), 0, 0)
+	j.must(err)
+	return parked[0].Seq
+}
+
+func (j *parkedJob) do(a fleet.Action) {
+	j.must(j.fleet.Do(j.Context(), a, store.Summary{ID: "m", DefinitionID: "mail", Status: fleet.StatusQueued}))
+}
+
+// describe returns what a program can read of the job.
+func (j *parkedJob) describe() (text string) {
+	ctx := j.Context()
+	for _, q := range []store.ListQuery{
+		{},
+		{Status: []store.Status{store.StatusRunning}},
+		{Status: []store.Status{fleet.StatusQueued}},
+		{Status: []store.Status{store.StatusRunning}, Labels: []store.Label{{Name: "tried", Value: "1"}}},
+	} {
+		q.DefinitionID = "mail"
+		page, err := j.fleet.List(ctx, q)
+		j.must(err)
+		n, err := j.fleet.Count(ctx, q)
+		j.must(err)
+		text += fmt.Sprint("\n", q.Status, q.Labels, " count ", n.N)
+		for _, it := range page.Items {
+			text += " " + string(it.Status)
+		}
+	}
+	info, err := j.method.Info(ctx, "m")
+	text += fmt.Sprint("\ninfo ", info.State, err)
+	_, x, err := j.method.Load(ctx, "m")
+	if text += fmt.Sprint("\nload ", err); x != nil {
+		text += string(x.Status)
+	}
+	return text
+}
+
+func TestTheLabelsOfAParkedJobChangeNothingElse(t *testing.T) {
+	for name, steps := range map[string]func(j *parkedJob){
+		"parked":          func(j *parkedJob) { j.send(1) },
+		"after a success": func(j *parkedJob) { j.send(0); j.send(1) },
+		"later jobs":      func(j *parkedJob) { j.send(2); j.send(2); j.send(0) },
+		"cancelled":       func(j *parkedJob) { j.send(1); j.do(fleet.ActionCancel) },
+		"deleted":         func(j *parkedJob) { j.send(1); j.do(fleet.ActionDelete) },
+		"retried":         func(j *parkedJob) { j.send(1); j.stop(); j.do(fleet.ActionMend) },
+		"discarded":       func(j *parkedJob) { j.send(1); j.must(j.fleet.Discard(j.Context(), j.seq())) },
+		"discarded without a worker": func(j *parkedJob) {
+			j.send(1)
+			j.stop()
+			j.must(j.fleet.Discard(j.Context(), j.seq()))
+		},
+	} {
+		seen := make(map[bool]string)
+		for _, hasLabel := range []bool{false, true} {
+			inShop(t, func(s *shop) {
+				j := &parkedJob{shop: s, method: fleet.NewMethod[int, int](s.fleet, "mail", fleet.Start)}
+				j.stop = s.deploy(func(f *fleet.Fleet) {
+					fleet.Job(f, "mail", func(ctx context.Context, input int) (int, error) {
+						if input == 0 {
+							return 0, nil
+						}
+						if hasLabel {
+							s.must(fleet.Label(ctx, "tried", fmt.Sprint(input)))
+						}
+						return 0, fleet.Permanent(errors.New("no"))
+					})
+				})
+				steps(j)
+				time.Sleep(5 * time.Second)
+				seen[hasLabel] = j.describe()
+			})
+		}
+		if seen[true] != seen[false] {
+			t.Errorf("%s: with a label:%s\nwithout:%s", name, seen[true], seen[false])
+		}
+	}
+}

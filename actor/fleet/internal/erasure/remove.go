@@ -158,7 +158,7 @@ func (r *removal) removeAndWake(ctx context.Context, candidates []*candidate, ev
 func (r *removal) hasWorkers(ctx context.Context, definition string) (runs bool, err error) {
 	runs, known := r.workers[definition]
 	if !known {
-		if runs, err = r.HasWorkers(ctx, definition); err == nil {
+		if runs, err = r.MayRunHandlers(ctx, definition); err == nil {
 			r.workers[definition] = runs
 		}
 	}

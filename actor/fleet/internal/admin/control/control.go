@@ -327,7 +327,7 @@ func (o Operator) isServed(ctx context.Context, definition string) (bool, error)
 	if o.Defines(definition) {
 		return true, nil
 	}
-	return o.HasWorkers(ctx, definition)
+	return o.MayRunHandlers(ctx, definition)
 }
 
 // HasWorkers reports whether a process runs a definition.

@@ -150,7 +150,7 @@ func (w *world) complete(x *execution) {
 		default:
 			w.giveUp(x, e)
 			if w.keepLabel(x) && x.status == "" {
-				x.status, x.holdsLabels = running, true
+				x.status, x.outcome, x.holdsLabels = running, "fleet:labels", true
 			}
 		}
 	default:

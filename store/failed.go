@@ -27,8 +27,9 @@ type FailedQuery struct {
 	DefinitionID, ExecutionID string
 	// IDPrefix selects events whose execution id has this prefix. It is applied after Limit.
 	IDPrefix string
-	// Error, if set, selects events with a similar error message. Only first lines are compared,
-	// and numbers and ids are ignored, so "order 17 failed" matches "order 18 failed".
+	// Error, if set, selects events with a similar error message. Numbers and ids are ignored, so
+	// "order 17 failed" matches "order 18 failed". A single line is compared with the first line of
+	// each error, and several lines with all of it.
 	//
 	// Status codes are not ignored: "status 402" does not match "status 500". To match any code,
 	// pass the pattern that [ErrorGroup] returns, here "status #". To select events without an
@@ -38,7 +39,7 @@ type FailedQuery struct {
 	Exact bool
 	// Contains selects events whose error has this text in its first line, ignoring case.
 	Contains string
-	// ByText groups errors by their exact first line, instead of ignoring numbers and ids.
+	// ByText also separates errors whose first lines differ only in numbers and ids.
 	ByText bool
 	// Limit is the maximum number of events to examine, newest first. The default is 10,000.
 	Limit int
@@ -50,6 +51,8 @@ type FailedGroup struct {
 	DefinitionID string
 	// Error is the first line of the latest error.
 	Error string
+	// Details is the rest of that error. Errors that differ there have separate groups.
+	Details string `json:",omitempty"`
 	// Seqs are the events' sequence numbers, the latest first, for [Store.Replay] and
 	// [Store.PrepareDrop].
 	Seqs []int64
@@ -93,28 +96,30 @@ func (s *Store) failedEvents(ctx context.Context, q FailedQuery, condition strin
 		found = appendFailed(found, row)
 	}
 	slices.SortFunc(found, func(a, b failedEvent) int { return cmp.Compare(b.seq, a.seq) })
-	wanted := errortext.Kind(q.Error)
-	at := make(map[[2]string]int)
+	wanted := errortext.WholeKind(q.Error)
+	at := make(map[[3]string]int)
 	isWanted := make(map[string]bool) // by the error, which many events share
 	for _, e := range found[:min(len(found), limit)] {
 		if _, known := isWanted[e.error]; !known {
-			isWanted[e.error] = q.Error == "" || e.group == wanted || ErrorGroup(e.error) == q.Error || errortext.Cause(e.error) == q.Error
+			isWanted[e.error] = q.Error == "" || e.matches(q.Error, wanted)
 		}
 		if !isWanted[e.error] {
 			continue
 		}
-		if q.Contains != "" && !errortext.Contains(e.error, q.Contains) || !strings.HasPrefix(e.execution, q.IDPrefix) {
+		line := errortext.FirstLine(e.error)
+		if q.Contains != "" && !errortext.Contains(line, q.Contains) || !strings.HasPrefix(e.execution, q.IDPrefix) {
 			continue
 		}
-		key := [2]string{e.definition, e.group}
+		key := [3]string{e.definition, e.group}
 		if q.ByText {
-			key[1] = e.error
+			key[2] = line
 		}
 		n, known := at[key]
 		if !known {
 			n = len(groups)
 			at[key] = n
-			groups = append(groups, FailedGroup{DefinitionID: e.definition, Error: e.error})
+			_, details, _ := strings.Cut(e.error, "\n")
+			groups = append(groups, FailedGroup{DefinitionID: e.definition, Error: line, Details: details})
 		}
 		groups[n].Seqs = append(groups[n].Seqs, e.seq)
 	}
@@ -128,9 +133,15 @@ type failedEvent struct {
 	execution                string // only for a query with IDPrefix
 }
 
+// matches reports whether [FailedQuery.Error] selects the event. kind is the [errortext.WholeKind] of that filter.
+func (e failedEvent) matches(filter, kind string) bool {
+	line := errortext.FirstLine(e.error)
+	return kind == e.group || kind == errortext.Kind(line) || filter == ErrorGroup(line) || filter == errortext.Name(e.error)
+}
+
 // appendFailed appends the events of a row, which holds those with the same text.
 func appendFailed(found []failedEvent, row query.Row) []failedEvent {
-	e := failedEvent{definition: row.Text(1), error: row.Text(2), group: errortext.Kind(row.Text(2)), execution: row.Text(3)}
+	e := failedEvent{definition: row.Text(1), error: row.Text(2), group: errortext.WholeKind(row.Text(2)), execution: row.Text(3)}
 	for seq := range strings.SplitSeq(row.Text(0), ",") {
 		e.seq, _ = strconv.ParseInt(seq, 10, 64)
 		found = append(found, e)
@@ -171,7 +182,7 @@ func (s *Store) failed(q FailedQuery, from string, limit int, args ...engine.Val
 		id = `execution_id`
 	}
 	return engine.Statement{Name: "failed events", Args: append(args, engine.Int(int64(limit)+1)),
-		SQL: `SELECT ` + list + ` AS seqs,definition_id AS definition,error AS error,id AS id FROM (SELECT seq,definition_id,` + id + ` AS id,` + line + ` AS error FROM ` + from + ` ORDER BY ` + order + ` DESC LIMIT ?) q GROUP BY definition_id,error,id`}
+		SQL: `SELECT ` + list + ` AS seqs,definition_id AS definition,error AS error,id AS id FROM (SELECT seq,definition_id,` + id + ` AS id,` + text + ` AS error FROM ` + from + ` ORDER BY ` + order + ` DESC LIMIT ?) q GROUP BY definition_id,error,id`}
 }
 
 // retrying selects the events that are tried again. No index has these alone, so it goes through

@@ -11,6 +11,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/ops/selection"
 	"github.com/quorate/quorate/actor/fleet/internal/report/words"
 	"github.com/quorate/quorate/actor/fleet/internal/tables"
+	"github.com/quorate/quorate/internal/base/errortext"
 	"github.com/quorate/quorate/internal/sql/inboxrow"
 	"github.com/quorate/quorate/store"
 )
@@ -60,7 +61,7 @@ func (c *call) showFailed(first bool) error {
 	case len(groups) == 0:
 		return c.noneFound("There is no such event.")
 	case c.by != "":
-		return c.showGroups(firstGroups(c, groups))
+		return c.showGroups(groups)
 	}
 	seqs := selection.Seqs(groups)
 	t := newTable("", " SEQ", "DEFINITION", "EXECUTION", "KIND", " WAITS SINCE", " FAILED", "LAST ERROR")
@@ -89,17 +90,21 @@ func (c *call) showFailed(first bool) error {
 }
 
 func (c *call) showGroups(groups []store.FailedGroup) error {
+	captions := selection.Captions(groups) // A filter also reaches the groups that -limit leaves out.
+	groups = firstGroups(c, groups)
 	if c.json {
 		return printEach(c, groups)
 	}
 	t := newTable("", " EVENTS", "DEFINITION", "LATEST ERROR")
-	for _, g := range groups {
-		t.add(fmt.Sprint(len(g.Seqs)), line(g.DefinitionID, 30), line(g.Error, 120))
+	for i, g := range groups {
+		t.add(fmt.Sprint(len(g.Seqs)), line(g.DefinitionID, 30), captionLine(captions[i], 120))
 	}
 	t.print(c.out)
 	first, text := groups[0], selection.ErrorFilter(groups[0])
 	if c.exact {
 		text = c.errorText
+	} else if captions[0].SharesFirstLine {
+		text = errortext.Name(selection.WholeError(first))
 	}
 	filter := " -definition " + quote(first.DefinitionID) + " -error " + quote(text) + c.sameFilters("definition", "error")
 	if first.DefinitionID == "" { // another service's row, which no filter can name

@@ -16,6 +16,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/ops/selection"
 	"github.com/quorate/quorate/actor/fleet/internal/report/timeline"
 	"github.com/quorate/quorate/actor/fleet/internal/report/words"
+	"github.com/quorate/quorate/internal/base/errortext"
 	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/internal/sql/inboxrow"
 	"github.com/quorate/quorate/internal/sql/jobrows"
@@ -315,8 +316,12 @@ func countErrors(c *call, q selection.Executions) error {
 		return printEach(c, counts)
 	}
 	t := newTable("", " EXECUTIONS", "ERROR")
+	var texts []string
 	for _, n := range counts {
-		t.add(words.Count(n.Count), errorLine(n.Error, 120))
+		texts = append(texts, n.Error)
+	}
+	for i, caption := range errortext.Captions(texts) {
+		t.add(words.Count(counts[i].Count), captionLine(caption, 120))
 	}
 	t.print(c.out)
 	c.footer("To see them: %s list%s -error %s", c.self, c.sameFilters("error"), quote(cmp.Or(q.Error, counts[0].Error)))

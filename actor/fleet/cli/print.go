@@ -191,6 +191,14 @@ func firstGroups[T any](c *call, groups []T) []T {
 
 func errorLine(text string, n int) string { return line(errortext.FirstLine(text), n) }
 
+// captionLine is like errorLine, but keeps the end if that tells the error from another.
+func captionLine(c errortext.Caption, n int) string {
+	if c.SharesFirstLine {
+		return errortext.Shorten(c.Text, n)
+	}
+	return line(c.Text, n)
+}
+
 func number(n int, thing string) string { return words.Number(store.Count{N: n}, thing) }
 
 func capitalize(text string) string { return strings.ToUpper(text[:1]) + text[1:] }

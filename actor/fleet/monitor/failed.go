@@ -53,7 +53,7 @@ func (h *Handler) failed(ctx context.Context, census joblist.CountsByDefinition,
 }
 
 func failedLike(row tables.Failure) failing {
-	group := failing{Kind: "failed", DefinitionID: row.Definition, Error: errortext.FirstLine(row.Error), Thing: "execution"} // unless it is known to be a job
+	group := failing{Kind: "failed", DefinitionID: row.Definition, Error: row.Error, Thing: "execution"} // unless it is known to be a job
 	if row.IsRun {
 		group.Thing = "run"
 	}

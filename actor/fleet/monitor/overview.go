@@ -13,6 +13,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/ops/oncall"
 	"github.com/quorate/quorate/actor/fleet/internal/ops/selection"
 	"github.com/quorate/quorate/actor/fleet/internal/report/words"
+	"github.com/quorate/quorate/internal/base/errortext"
 	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/internal/sql/jobrows"
 	"github.com/quorate/quorate/internal/sql/jobtally"
@@ -66,6 +67,7 @@ type failing struct {
 	Thing        string // job, run, event or execution
 	store.Count
 	HasAnyError bool // it stands for all of its definition and kind
+	Caption     errortext.Caption
 
 	others []string // further definitions with this error
 	size   int      // N, scaled up if that is from a sample
@@ -96,6 +98,7 @@ func (r *request) overview(w http.ResponseWriter) error {
 	o.completeErrors()
 	o.sortOutJobs(o.census)
 	o.mergeErrors()
+	o.captionErrors()
 	if r.Get("errors") == "all" {
 		o.arrangeErrors()
 	} else {
@@ -227,7 +230,7 @@ func (h *Handler) failing(ctx context.Context, kind string, q store.FailedQuery)
 		out = append(out, failing{
 			Kind:         kind,
 			DefinitionID: g.DefinitionID,
-			Error:        selection.ErrorFilter(g),
+			Error:        selection.WholeError(g),
 			Thing:        "event",
 			Count:        store.Count{N: len(g.Seqs), More: more},
 		})

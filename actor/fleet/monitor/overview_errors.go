@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"maps"
 	"slices"
+	"strings"
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/internal/base/errortext"
@@ -30,7 +31,7 @@ func (o *overview) mergeErrors() {
 	places := make(map[[2]string]int)
 	for _, f := range o.Failing {
 		f.size = max(f.size, f.N)
-		key := [2]string{f.Kind, errortext.Kind(f.Error)}
+		key := [2]string{f.Kind, errortext.WholeKind(f.Error)}
 		switch i, isKnown := places[key]; {
 		case f.HasAnyError || f.DefinitionID == "":
 			merged = append(merged, f)
@@ -43,6 +44,17 @@ func (o *overview) mergeErrors() {
 	}
 	slices.SortStableFunc(merged, func(a, b failing) int { return b.size - a.size })
 	o.Failing = merged
+}
+
+// captionErrors gives the rows texts that tell them apart.
+func (o *overview) captionErrors() {
+	var texts []string
+	for _, f := range o.Failing {
+		texts = append(texts, f.Error)
+	}
+	for i, caption := range errortext.Captions(texts) {
+		o.Failing[i].Caption = caption
+	}
 }
 
 func (f *failing) add(other failing) {
@@ -73,10 +85,11 @@ func (f failing) OnlyDefinition() string {
 // Cause returns the value of the filter that selects the row among failed jobs.
 func (f failing) Cause() string { return errortext.Cause(f.Error) }
 
-// EventError returns the value of the filter that selects the row among events. A proxy may refuse a long address.
+// EventError returns the value of the filter that selects the row among events. A single line would also select
+// the errors that go on after it, and a proxy may refuse a long address.
 func (f failing) EventError() string {
-	if errortext.Brief(f.Error) != errortext.FirstLine(f.Error) {
-		return f.Cause()
+	if f.Caption.SharesFirstLine || errortext.Brief(f.Error) != strings.TrimSpace(f.Error) {
+		return errortext.Name(f.Error)
 	}
 	return f.Error
 }

@@ -2,8 +2,6 @@ package errortext
 
 import (
 	"cmp"
-	"crypto/sha256"
-	"fmt"
 	"strings"
 )
 
@@ -22,12 +20,11 @@ func Shorten(text string, limit int) string {
 	return strings.ToValidUTF8(text, "\uFFFD")
 }
 
-// Cause returns a name for the [Kind] of an error that fits into an address or a form. It is never empty.
+// Cause returns a name for the [WholeKind] of an error that fits into an address or a form. It is never empty.
 func Cause(text string) string {
-	kind := strings.Join(strings.Fields(Kind(text)), " ")
-	if len(kind) <= briefBytes {
-		return cmp.Or(kind, "no error text")
+	kind := spaced(Kind(text))
+	if len(kind) > briefBytes || HasSeveralLines(text) {
+		return Name(text)
 	}
-	digest := sha256.Sum256([]byte(kind))
-	return fmt.Sprintf("%s [%x]", Shorten(kind, briefBytes), digest[:8])
+	return cmp.Or(kind, "no error text")
 }

@@ -60,6 +60,9 @@ func isStatusCode(before, word, after string) bool {
 	if len(word) > 6 || continued.MatchString(after) { // an id, or the start of an address
 		return false
 	}
+	if strings.HasPrefix(word, "0x") && strings.HasSuffix(before, "(") { // an argument in a panic's stack
+		return false
+	}
 	before = before[max(0, len(before)-32):]
 	isThreeDigits := len(word) == 3 && strings.Trim(word, "0123456789") == ""
 	isHTTP := isThreeDigits && (word[0] == '4' || word[0] == '5')

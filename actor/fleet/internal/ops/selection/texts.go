@@ -16,8 +16,12 @@ type Texts map[string]int
 // EventTexts counts the errors of groups that a query with ByText has returned.
 func EventTexts(groups []store.FailedGroup) Texts {
 	t := make(Texts)
-	for _, g := range groups {
-		t[g.Error] += len(g.Seqs)
+	for i, caption := range Captions(groups) {
+		text := groups[i].Error
+		if caption.SharesFirstLine {
+			text = caption.Text
+		}
+		t[text] += len(groups[i].Seqs)
 	}
 	return t
 }
@@ -62,5 +66,22 @@ func Seqs(groups []store.FailedGroup) (seqs []int64) {
 	return seqs
 }
 
-// ErrorFilter returns the filter that selects a group. An empty one would select every group.
+// ErrorFilter returns the filter that selects a group by its first line. An empty one would select every group.
 func ErrorFilter(g store.FailedGroup) string { return cmp.Or(g.Error, " ") }
+
+// WholeError returns all lines of a group's error. Like [ErrorFilter], it is never empty.
+func WholeError(g store.FailedGroup) string {
+	if g.Details == "" {
+		return ErrorFilter(g)
+	}
+	return g.Error + "\n" + g.Details
+}
+
+// Captions returns what a list shows of the errors of some groups.
+func Captions(groups []store.FailedGroup) []errortext.Caption {
+	texts := make([]string, len(groups))
+	for i, g := range groups {
+		texts[i] = WholeError(g)
+	}
+	return errortext.Captions(texts)
+}

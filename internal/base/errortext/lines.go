@@ -1,0 +1,101 @@
+package errortext
+
+import (
+	"crypto/sha256"
+	"fmt"
+	"slices"
+	"strings"
+)
+
+// Joined errors and panics have several lines, and any of those may tell two failures apart.
+
+// lines returns those that are not blank, without white space around them.
+func lines(text string) (all []string) {
+	for line := range strings.Lines(text) {
+		if line = strings.Trim(line, Blank); line != "" {
+			all = append(all, line)
+		}
+	}
+	return all
+}
+
+// HasSeveralLines reports whether [FirstLine] leaves something out.
+func HasSeveralLines(text string) bool { return strings.Contains(strings.Trim(text, Blank), "\n") }
+
+// WholeKind returns the [Kind] of each line.
+func WholeKind(text string) string {
+	kinds := lines(text)
+	for i, line := range kinds {
+		kinds[i] = Kind(line)
+	}
+	return strings.Join(kinds, "\n")
+}
+
+// Name returns a short filter that selects the errors with the same [WholeKind] as text, and no others.
+func Name(text string) string {
+	digest := sha256.Sum256([]byte(WholeKind(text)))
+	return fmt.Sprintf("%s [%x]", Shorten(spaced(Kind(text)), briefBytes), digest[:8])
+}
+
+func spaced(text string) string { return strings.Join(strings.Fields(text), " ") }
+
+// Caption is what a list shows of an error among others.
+type Caption struct {
+	// Text is the error's [Brief], followed by the lines that tell it from the others.
+	Text string
+	// SharesFirstLine tells that its first line, as a filter, would select one of the others too.
+	SharesFirstLine bool
+}
+
+// Captions returns one for each text.
+func Captions(texts []string) []Caption {
+	all := make([]*captioned, len(texts))
+	byFirstLine := make(map[string][]*captioned)
+	for i, text := range texts {
+		all[i] = &captioned{lines: lines(text)}
+		byFirstLine[Kind(text)] = append(byFirstLine[Kind(text)], all[i])
+	}
+	for _, alike := range byFirstLine {
+		tellApart(alike, 1)
+		differ := slices.ContainsFunc(alike, func(c *captioned) bool { return len(c.telling) > 0 })
+		for _, c := range alike {
+			c.differs = differ
+		}
+	}
+	captions := make([]Caption, len(texts))
+	for i, c := range all {
+		captions[i] = Caption{Text: Brief(texts[i]), SharesFirstLine: c.differs}
+		if len(c.telling) > 0 {
+			captions[i].Text += " … " + Shorten(strings.Join(c.telling, " … "), briefBytes)
+		}
+	}
+	return captions
+}
+
+type captioned struct {
+	lines   []string
+	telling []string // the lines in which it differs from errors that begin like it
+	differs bool     // from such an error, if only by ending earlier
+}
+
+// tellApart notes the telling lines of errors that are alike before the line with the index at.
+func tellApart(alike []*captioned, at int) {
+	if len(alike) < 2 {
+		return
+	}
+	byLine := make(map[string][]*captioned)
+	for _, c := range alike {
+		if at < len(c.lines) {
+			kind := Kind(c.lines[at])
+			byLine[kind] = append(byLine[kind], c)
+		}
+	}
+	for _, same := range byLine {
+		if len(same) < len(alike) {
+			for _, c := range same {
+				c.telling = append(c.telling, c.lines[at])
+			}
+		}
+		tellApart(same, at+1)
+	}
+}

@@ -63,6 +63,9 @@ func (f filter) keeps(row *Row, labels []store.Label) bool {
 	if len(f.terms) == 0 || hasLabel(labels, f.Search) { // a value may have several words
 		return true
 	}
+	if row.Error != "" && isErrorOf(row, f.Search) {
+		return true
+	}
 	texts := append([]string{row.ID, row.Definition, row.Error, readable(row.Input)}, row.EarlierErrors...)
 	for i := range texts {
 		texts[i] = folded(texts[i])

@@ -9,6 +9,7 @@ import (
 	"unicode"
 	"unicode/utf8"
 
+	"github.com/quorate/quorate/internal/base/errortext"
 	"github.com/quorate/quorate/internal/json/jsontext"
 	"github.com/quorate/quorate/store"
 )
@@ -26,6 +27,7 @@ import (
 type term struct {
 	field, text string
 	isPhrase    bool
+	typed       string // a field and its value, with their quotes
 }
 
 var (
@@ -48,11 +50,13 @@ func parseSearch(search string) (terms []term) {
 		switch {
 		case last >= 0 && terms[last].text == "":
 			terms[last].text = next.text
+			terms[last].typed += " " + m[0]
 			takesWord = !next.isPhrase
 		case isName && name != "" && i < len(tokens)-1:
-			terms = append(terms, term{field: name})
+			terms = append(terms, term{field: name, typed: m[0]})
 		case takesWord && !next.isPhrase:
 			terms[last].text += " " + next.text
+			terms[last].typed += " " + m[0]
 		default:
 			terms = append(terms, next)
 			takesWord = false
@@ -96,7 +100,7 @@ func (t term) matches(row *Row, labels []store.Label, texts string) bool {
 		_ = json.Compact(&input, row.Input) // It stays empty if what may be shown is not JSON.
 		values := valuesOf(input.String(), t.field)
 		if len(values) == 0 {
-			return hasPhrase(texts, t.field+": "+t.text)
+			return hasPhrase(texts, t.field+": "+t.text) || hasPhrase(texts, t.typed)
 		}
 		// JSON has a comma behind a value.
 		return slices.ContainsFunc(values, func(v string) bool { return isShownAs(v, t.text) || v == strings.TrimSuffix(t.text, ",") })
@@ -106,6 +110,12 @@ func (t term) matches(row *Row, labels []store.Label, texts string) bool {
 		return strings.Contains(textWithoutGeneratedIDs(row), t.text)
 	}
 	return hasPieces(texts, folded(t.text))
+}
+
+// isErrorOf reports whether a search is the row's error, or a line of it. Such a search has no terms, whatever it looks like.
+func isErrorOf(row *Row, search string) bool {
+	is := func(text string) bool { return isShownAs(text, search) }
+	return is(row.Error) || is(errortext.Brief(row.Error)) || slices.ContainsFunc(strings.Split(row.Error, "\n"), is)
 }
 
 // folded returns a text in lower case, and with its spaces as a browser shows them.

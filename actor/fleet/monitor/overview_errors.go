@@ -104,19 +104,15 @@ type foldedErrors struct {
 type urgency int
 
 const (
-	isHalted  urgency = iota // parked or hung, so it waits for a person
-	hasFailed                // it has ended, and only a person would run it again
-	isRetried                // it may recover by itself
+	needsPerson urgency = iota // parked, hung or failed
+	isRetried                  // it may recover by itself
 )
 
 func (f failing) urgency() urgency {
-	switch f.Kind {
-	case "parked":
-		return isHalted
-	case "failed":
-		return hasFailed
+	if f.Kind == "retrying" {
+		return isRetried
 	}
-	return isRetried
+	return needsPerson
 }
 
 // errorRow is a row in the list of errors. It has either a step or a group.
@@ -134,7 +130,7 @@ func (o overview) Errors() (rows []errorRow) {
 	for _, step := range o.Steps {
 		row := errorRow{Step: &step, urgency: isRetried, size: step.Runs.N, definitions: []string{step.DefinitionID}}
 		if step.Hung {
-			row.urgency = isHalted
+			row.urgency = needsPerson
 		}
 		rows = append(rows, row)
 	}

@@ -34,7 +34,7 @@ func TestOverviewListsFirstWhatNeedsAPerson(t *testing.T) {
 			for _, row := range errorRows.FindAllStringSubmatch(p.get(address), 3) {
 				kinds = append(kinds, row[1])
 			}
-			if got := strings.Join(kinds, " "); got != "parked failed retrying" {
+			if got := strings.Join(kinds, " "); got != "failed parked retrying" {
 				t.Errorf("the first errors at %q are: %s", address, got)
 			}
 		}

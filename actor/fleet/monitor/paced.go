@@ -28,6 +28,7 @@ type pacer struct {
 type paced struct {
 	ID    string
 	What  string
+	Where []choice // the filters that have selected what it changes
 	Rate  selection.Rate
 	stop  context.CancelCauseFunc
 	ended chan struct{}
@@ -102,7 +103,7 @@ func (p *pacer) newestFirst() []*paced {
 }
 
 // begin calls do in a goroutine.
-func (p *pacer) begin(what string, rate selection.Rate, do func(context.Context, *paced) error) (*paced, error) {
+func (p *pacer) begin(what string, where []choice, rate selection.Rate, do func(context.Context, *paced) error) (*paced, error) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	switch {
@@ -112,7 +113,7 @@ func (p *pacer) begin(what string, rate selection.Rate, do func(context.Context,
 		return nil, &refusal{http.StatusConflict, "Another long change is under way. Wait for it, or stop it. Nothing was changed."}
 	}
 	ctx, stop := context.WithCancelCause(context.Background())
-	now := &paced{ID: rand.Text()[:12], What: what, Rate: rate, stop: stop, ended: make(chan struct{})}
+	now := &paced{ID: rand.Text()[:12], What: what, Where: where, Rate: rate, stop: stop, ended: make(chan struct{})}
 	p.kept = slices.Insert(p.kept[:min(len(p.kept), mostKept-1)], 0, now)
 	go func() {
 		defer close(now.ended)
@@ -142,7 +143,7 @@ func (p *pacer) close() {
 func (r *request) beginPaced(w http.ResponseWriter, d *deed, t *target, rate selection.Rate) error {
 	h, entry := r.h, r.entry(d, t)
 	entry.Target += ", at " + rate.String()
-	change, err := h.pacer.begin(d.Verb+" "+t.What, rate, func(ctx context.Context, p *paced) (err error) {
+	change, err := h.pacer.begin(d.Verb+" "+t.What, t.Where, rate, func(ctx context.Context, p *paced) (err error) {
 		begun := entry
 		begun.Target += ", begun"
 		h.record(ctx, begun, nil)

@@ -18,6 +18,11 @@ func (e badInput) Error() string { return string(e) }
 
 func badInputf(format string, args ...any) error { return badInput(fmt.Sprintf(format, args...)) }
 
+// badFilter is an error in the filters of a list, which only one of its buttons has. Nothing has been changed.
+type badFilter string
+
+func (e badFilter) Error() string { return string(e) }
+
 // submit answers a form that changes something.
 func (r *request) submit(w http.ResponseWriter) error {
 	if err := r.ParseForm(); err != nil {
@@ -25,6 +30,9 @@ func (r *request) submit(w http.ResponseWriter) error {
 	}
 	r.values = unquoted(r.PostForm)
 	err := r.changeOnce(w)
+	if errors.As(err, new(badFilter)) {
+		return r.returnFilters(w, err)
+	}
 	var bad badInput
 	if !errors.As(err, &bad) {
 		return err
@@ -41,6 +49,20 @@ func (r *request) submit(w http.ResponseWriter) error {
 		r.values.Del(name)
 	}
 	return r.change(w)
+}
+
+// returnFilters shows the filters of the list that a button belongs to, with the reason for its refusal.
+func (r *request) returnFilters(w http.ResponseWriter, why error) error {
+	d := deedOf(r.Get("do"))
+	r.values = r.back(d)
+	r.Invalid = errortext.Storable(why.Error(), maxErrorText)
+	switch d.thing {
+	case "job":
+		return r.filteredJobs(w, r.listJobs)
+	case "event":
+		return r.filteredEvents(w)
+	}
+	return r.filteredExecutions(w)
 }
 
 // filtered shows a list. If its filters cannot be used, it shows their form alone, with the body that empty returns.

@@ -1,6 +1,7 @@
 package monitor
 
 import (
+	"fmt"
 	"slices"
 
 	"github.com/quorate/quorate/internal/base/names"
@@ -16,5 +17,5 @@ func (r *request) checkSeparator(d *deed) error {
 	if prefix == "" || names.EndsWithSeparator(prefix) || namesOneEvent || !slices.Contains(destructive, d.Do) {
 		return nil
 	}
-	return badRequest("The prefix “%s” does not end with a separator such as /, so it may match the ids of others. Nothing was changed.", prefix)
+	return badFilter(fmt.Sprintf("The prefix “%s” does not end with a separator such as /, so it may match the ids of others. Nothing was changed.", prefix))
 }

@@ -12,7 +12,8 @@ func TestNothingIsEndedOrDeletedByAPrefixWithoutASeparator(t *testing.T) {
 		for _, do := range []string{"cancel-list", "delete-list", "cancel", "terminate", "delete", "discard"} {
 			for _, answer := range []string{"", confirmed()} {
 				refusal := p.ask(form("/", "do="+do+"&prefix=customer/7"+answer), http.StatusBadRequest)
-				wants(t, refusal.Body.String(), "does not end with a separator")
+				wants(t, refusal.Body.String(), "does not end with a separator", `name="prefix" value="customer/7"`)
+				lacks(t, refusal.Body.String(), "Bad Request")
 			}
 		}
 		wants(t, p.question("do=retry-list&prefix=customer/7"), "Retry 2 jobs?")

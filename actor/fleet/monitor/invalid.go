@@ -25,6 +25,8 @@ func (e badFilter) Error() string { return string(e) }
 
 // submit answers a form that changes something.
 func (r *request) submit(w http.ResponseWriter) error {
+	// Back can show a question again only if the browser has kept it. Shared caches still may not.
+	w.Header().Set("Cache-Control", "private, no-cache")
 	if err := r.ParseForm(); err != nil {
 		return badRequest("The form could not be read.")
 	}

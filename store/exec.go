@@ -72,7 +72,9 @@ import (
 // These transactions run concurrently, on up to half of the pool's connections. So a statement that
 // reads a row and writes a value based on it needs FOR UPDATE. After a deadlock or serialization
 // failure, the transaction is retried. Afterwards, the session's role and settings are reset. A
-// statement that calls set_config(…, false) is rejected.
+// statement that calls set_config(…, false) is rejected. Behind a pooler, only the role, search_path and
+// a few other settings are restored unless you use postgres.WithSessionSettings, so functions should
+// use SET LOCAL there, as for any client of a pooler.
 //
 // To keep blocked or slow transactions from exhausting the pool, each starts with a lock_timeout of
 // about 200 ms and a statement_timeout of about 600 ms. If either may have expired, the transaction

@@ -158,6 +158,8 @@ func newSessionState(found, planner engine.Result, pooled bool) sessionState {
 	s := sessionState{kept: slices.Clone(identitySettings)}
 	if pooled { // a pooler sets these only on sessions that need it, so found may lack them
 		s.kept = append(s.kept, "client_encoding", "DateStyle", "TimeZone", "application_name")
+		// Without a RESET ALL, a function that sets one of these would break the session for all its later clients.
+		s.kept = append(s.kept, "search_path", "default_transaction_read_only")
 	}
 	for _, v := range found.Values {
 		name, _ := v.Text()

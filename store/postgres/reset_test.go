@@ -81,3 +81,19 @@ func TestUnconfirmedCommitLeavesNoRoleOnAPoolersSession(t *testing.T) {
 		}
 	}
 }
+
+func TestStepLeavesAPoolersSessionUsable(t *testing.T) {
+	testkit.Slow(t)
+	bouncer := pgcluster.NewBouncer(t, pgcluster.NewPrimary(t).URL(), "default_pool_size=1")
+	other := connectPlain(t, bouncer.URL, "CREATE TABLE t(v int)", nil)
+	e := open(t, bouncer.URL)
+	for _, setting := range []string{"'search_path','nowhere'", "'default_transaction_read_only','on'"} {
+		change := st("SELECT set_config(" + setting + ",false)")
+		if _, err := commitNamed(appsql.OwnName)(t.Context(), e, st("INSERT INTO t VALUES(1)"), change); err != nil {
+			t.Fatal(err)
+		}
+		if err := other.Exec(t.Context(), "INSERT INTO t VALUES(2)").Close(); err != nil {
+			t.Fatalf("after a step has set %s: %v", setting, err)
+		}
+	}
+}

@@ -157,7 +157,7 @@ func (c *Core) addMailbox(s *Slot, execution string) *mailbox {
 // planThrottleIfFull makes the next Flush stop the feed from reading the events of d, if there is no room for more. The
 // feed cannot be stopped at once, because it may be delivering a page now.
 func (c *Core) planThrottleIfFull(d *definition) {
-	if !d.awaitsThrottle && c.mayLeaveNewEventsUnread(d) {
+	if !d.awaitsThrottle && c.room(d) >= feed.Supplied {
 		d.awaitsThrottle = true
 		c.toThrottle = append(c.toThrottle, d)
 	}

@@ -152,8 +152,8 @@ func (d *definition) mailboxCount() (n int) {
 }
 
 // room tells the feed how eagerly it may read the events of d. With Plenty it reads freely. With Busy, enough mailboxes
-// can run, and it reads a backlog only as fast as events are handled. With Full it leaves even new events in the
-// database. A lack of memory alone never stops the feed, because a definition with too little to do must still get
+// can run, and it reads a backlog only as fast as events are handled. With Supplied or Full it leaves even new events
+// in the database. A lack of memory alone never stops the feed, because a definition with too little to do must still get
 // events, if necessary without their rows.
 func (c *Core) room(d *definition) feed.Room {
 	hasReadEnough := d.runnableCount() >= c.cfg.ReadAhead || c.mayStopReadingEarly(d)
@@ -162,6 +162,8 @@ func (c *Core) room(d *definition) feed.Room {
 	switch {
 	case hasTooManyMailboxes, hasReadEnough && isOutOfMemory:
 		return feed.Full
+	case hasReadEnough && c.hasNextJobsInMemory(d):
+		return feed.Supplied
 	case hasReadEnough:
 		return feed.Busy
 	}
@@ -172,13 +174,6 @@ func (c *Core) room(d *definition) feed.Room {
 // mailboxes can run, because the events are large.
 func (c *Core) mayStopReadingEarly(d *definition) bool {
 	return d.eventBytes >= c.cfg.StageBytes/2 && c.hasNextJobsInMemory(d)
-}
-
-// mayLeaveNewEventsUnread reports whether the new events of d should join its backlog in the database. That is the case
-// if there is no room for them, or if they would only wait in memory behind enough other jobs.
-func (c *Core) mayLeaveNewEventsUnread(d *definition) bool {
-	room := c.room(d)
-	return room == feed.Full || room == feed.Busy && c.hasNextJobsInMemory(d)
 }
 
 // hasNextJobsInMemory reports whether the events of d in memory can keep the workers busy, and no unread event could be

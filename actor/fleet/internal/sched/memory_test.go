@@ -161,8 +161,8 @@ func TestBlockedCommitsStopOnlyTheirDefinition(t *testing.T) {
 func TestOnlyJobsInOrderAreReadLessFarAhead(t *testing.T) {
 	large := sized{input: objectOf(t, 1<<20)}
 	for want, definitions := range map[feed.Room][]Definition{
-		feed.Busy:   {{Name: "job", Job: true}},
-		feed.Plenty: {{Name: "handlers"}, {Name: "tenants", Job: true, Grouped: true}},
+		feed.Supplied: {{Name: "job", Job: true}},
+		feed.Plenty:   {{Name: "handlers"}, {Name: "tenants", Job: true, Grouped: true}},
 	} {
 		for _, d := range definitions {
 			w := &warehouse{rig: newRig(t, 4, d), executions: make(map[string]sized)}

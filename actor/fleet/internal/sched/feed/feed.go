@@ -79,9 +79,10 @@ type Room uint8
 
 // The amounts of room.
 const (
-	Plenty Room = iota
-	Busy        // the definition has enough to do, so its backlog is read only as fast as its events are handled
-	Full        // even new events must stay in the database
+	Plenty   Room = iota
+	Busy          // the definition has enough to do, so its backlog is read only as fast as its events are handled
+	Supplied      // its next jobs are in memory, so new ones stay in the database; urgent events are still delivered
+	Full          // even new events must stay in the database
 )
 
 // Sink receives the events that a Feed finds, and answers its questions about mailboxes. The scheduler implements it.

@@ -99,7 +99,7 @@ func (f *Feed) nextBacklog() (next *scan, isBehind bool) {
 }
 
 // mayReadBacklog reports whether the backlog b may read another page: always if its definition has Plenty of room, and
-// never if it is Full.
+// never if it is Supplied or Full.
 //
 // The live slots of a definition could keep it Busy forever, which would starve its backlogs. A Busy definition
 // therefore gets another page once it has started enough tasks that the backlogs supply at most half of its work. A

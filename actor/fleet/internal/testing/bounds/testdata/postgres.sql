@@ -9477,8 +9477,7 @@ FROM (SELECT token FROM quorate_sent WHERE token>=?1 AND token<?2 ORDER BY token
 -- failed events
 SELECT string_agg(seq::text,',') AS seqs,definition_id AS definition,error AS error,id AS id
 FROM (
-  SELECT seq,definition_id,'' AS id,
-    rtrim(split_part(btrim(coalesce(error,''),' '||chr(9)||chr(13)||chr(10)),chr(10),1),' '||chr(9)||chr(13)) AS error
+  SELECT seq,definition_id,'' AS id,btrim(coalesce(error,''),' '||chr(9)||chr(13)||chr(10)) AS error
   FROM (
     SELECT seq,definition_id,execution_id,slot,attempts,retry_at,error
     FROM quorate_inbox
@@ -9508,8 +9507,7 @@ GROUP BY definition_id,error,id;
 -- failed events
 SELECT string_agg(seq::text,',') AS seqs,definition_id AS definition,error AS error,id AS id
 FROM (
-  SELECT seq,definition_id,'' AS id,
-    rtrim(split_part(btrim(coalesce(error,''),' '||chr(9)||chr(13)||chr(10)),chr(10),1),' '||chr(9)||chr(13)) AS error
+  SELECT seq,definition_id,'' AS id,btrim(coalesce(error,''),' '||chr(9)||chr(13)||chr(10)) AS error
   FROM (
     SELECT seq,definition_id,execution_id,slot,attempts,retry_at,error
     FROM quorate_inbox
@@ -9526,8 +9524,7 @@ GROUP BY definition_id,error,id;
 -- failed events
 SELECT string_agg(seq::text,',') AS seqs,definition_id AS definition,error AS error,id AS id
 FROM (
-  SELECT seq,definition_id,'' AS id,
-    rtrim(split_part(btrim(coalesce(error,''),' '||chr(9)||chr(13)||chr(10)),chr(10),1),' '||chr(9)||chr(13)) AS error
+  SELECT seq,definition_id,'' AS id,btrim(coalesce(error,''),' '||chr(9)||chr(13)||chr(10)) AS error
   FROM (
     SELECT seq,definition_id,execution_id,slot,attempts,retry_at,error
     FROM quorate_inbox
@@ -9544,8 +9541,7 @@ GROUP BY definition_id,error,id;
 -- failed events
 SELECT string_agg(seq::text,',') AS seqs,definition_id AS definition,error AS error,id AS id
 FROM (
-  SELECT seq,definition_id,'' AS id,
-    rtrim(split_part(btrim(coalesce(error,''),' '||chr(9)||chr(13)||chr(10)),chr(10),1),' '||chr(9)||chr(13)) AS error
+  SELECT seq,definition_id,'' AS id,btrim(coalesce(error,''),' '||chr(9)||chr(13)||chr(10)) AS error
   FROM (
     SELECT seq,definition_id,execution_id,slot,attempts,retry_at,error
     FROM quorate_inbox
@@ -9575,8 +9571,7 @@ GROUP BY definition_id,error,id;
 -- failed events
 SELECT string_agg(seq::text,',') AS seqs,definition_id AS definition,error AS error,id AS id
 FROM (
-  SELECT seq,definition_id,'' AS id,
-    rtrim(split_part(btrim(coalesce(error,''),' '||chr(9)||chr(13)||chr(10)),chr(10),1),' '||chr(9)||chr(13)) AS error
+  SELECT seq,definition_id,'' AS id,btrim(coalesce(error,''),' '||chr(9)||chr(13)||chr(10)) AS error
   FROM (
     SELECT seq,definition_id,execution_id,slot,attempts,retry_at,error
     FROM quorate_inbox
@@ -9593,8 +9588,7 @@ GROUP BY definition_id,error,id;
 -- failed events
 SELECT string_agg(seq::text,',') AS seqs,definition_id AS definition,error AS error,id AS id
 FROM (
-  SELECT seq,definition_id,'' AS id,
-    rtrim(split_part(btrim(coalesce(error,''),' '||chr(9)||chr(13)||chr(10)),chr(10),1),' '||chr(9)||chr(13)) AS error
+  SELECT seq,definition_id,'' AS id,btrim(coalesce(error,''),' '||chr(9)||chr(13)||chr(10)) AS error
   FROM (
     SELECT seq,definition_id,execution_id,slot,attempts,retry_at,error
     FROM quorate_inbox
@@ -9611,8 +9605,7 @@ GROUP BY definition_id,error,id;
 -- failed events
 SELECT string_agg(seq::text,',') AS seqs,definition_id AS definition,error AS error,id AS id
 FROM (
-  SELECT seq,definition_id,'' AS id,
-    rtrim(split_part(btrim(coalesce(error,''),' '||chr(9)||chr(13)||chr(10)),chr(10),1),' '||chr(9)||chr(13)) AS error
+  SELECT seq,definition_id,'' AS id,btrim(coalesce(error,''),' '||chr(9)||chr(13)||chr(10)) AS error
   FROM quorate_inbox CROSS JOIN generate_series(1,(SELECT 1)) no_sort
   WHERE (name IS NOT NULL OR due>0 OR parked=1) AND parked+0=1 AND execution_id=?
   ORDER BY seq+0 DESC
@@ -9623,8 +9616,7 @@ GROUP BY definition_id,error,id;
 -- failed events
 SELECT string_agg(seq::text,',') AS seqs,definition_id AS definition,error AS error,id AS id
 FROM (
-  SELECT seq,definition_id,'' AS id,
-    rtrim(split_part(btrim(coalesce(error,''),' '||chr(9)||chr(13)||chr(10)),chr(10),1),' '||chr(9)||chr(13)) AS error
+  SELECT seq,definition_id,'' AS id,btrim(coalesce(error,''),' '||chr(9)||chr(13)||chr(10)) AS error
   FROM quorate_inbox CROSS JOIN generate_series(1,(SELECT 1)) no_sort
   WHERE parked=1
   ORDER BY seq DESC
@@ -9635,8 +9627,7 @@ GROUP BY definition_id,error,id;
 -- failed events
 SELECT string_agg(seq::text,',') AS seqs,definition_id AS definition,error AS error,id AS id
 FROM (
-  SELECT seq,definition_id,'' AS id,
-    rtrim(split_part(btrim(coalesce(error,''),' '||chr(9)||chr(13)||chr(10)),chr(10),1),' '||chr(9)||chr(13)) AS error
+  SELECT seq,definition_id,'' AS id,btrim(coalesce(error,''),' '||chr(9)||chr(13)||chr(10)) AS error
   FROM quorate_inbox CROSS JOIN generate_series(1,(SELECT 1)) no_sort
   WHERE parked=1 AND definition_id=?
   ORDER BY seq DESC
@@ -12479,6 +12470,31 @@ ORDER BY (
   WHERE t.execution_id=e.id COLLATE "C" AND t.name||''='.edited:'||e.definition_id
 ),
   e.id COLLATE "C";
+
+-- list
+WITH d(x) AS (VALUES (?)),k(y) AS (VALUES (?))
+SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
+  e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token
+FROM (
+  SELECT e.id AS id
+  FROM d
+    CROSS JOIN k
+    CROSS JOIN LATERAL (
+      SELECT p.id,p.quorate_moved
+      FROM executions p CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+      WHERE p.quorate_list=k.y
+        AND p.definition_id=d.x
+        AND p.quorate_moved>0
+        AND p.quorate_moved<?
+        AND (p.quorate_moved<? OR p.commit_token<?)
+      ORDER BY p.quorate_moved,p.id COLLATE "C"
+      LIMIT ?
+    ) e
+  ORDER BY e.quorate_moved,e.id COLLATE "C"
+  LIMIT ?
+) q
+  CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
+ORDER BY e.quorate_moved,e.id COLLATE "C";
 
 -- list
 WITH d(x) AS (VALUES (?)),k(y) AS (VALUES (?))

@@ -7365,11 +7365,7 @@ FROM (SELECT token FROM quorate_sent WHERE token>=?1 AND token<?2 ORDER BY token
 -- failed events
 SELECT group_concat(seq) AS seqs,definition_id AS definition,error AS error,id AS id
 FROM (
-  SELECT seq,definition_id,'' AS id,
-    rtrim(
-      substr(trim(coalesce(error,''),char(32,9,13,10)),1,instr(trim(coalesce(error,''),char(32,9,13,10))||char(10),char(10))-1),
-        char(32,9,13)
-    ) AS error
+  SELECT seq,definition_id,'' AS id,trim(coalesce(error,''),char(32,9,13,10)) AS error
   FROM (
     SELECT seq,definition_id,execution_id,slot,attempts,retry_at,error
     FROM quorate_inbox
@@ -7401,11 +7397,7 @@ GROUP BY definition_id,error,id;
 -- failed events
 SELECT group_concat(seq) AS seqs,definition_id AS definition,error AS error,id AS id
 FROM (
-  SELECT seq,definition_id,'' AS id,
-    rtrim(
-      substr(trim(coalesce(error,''),char(32,9,13,10)),1,instr(trim(coalesce(error,''),char(32,9,13,10))||char(10),char(10))-1),
-        char(32,9,13)
-    ) AS error
+  SELECT seq,definition_id,'' AS id,trim(coalesce(error,''),char(32,9,13,10)) AS error
   FROM (
     SELECT seq,definition_id,execution_id,slot,attempts,retry_at,error
     FROM quorate_inbox
@@ -7422,11 +7414,7 @@ GROUP BY definition_id,error,id;
 -- failed events
 SELECT group_concat(seq) AS seqs,definition_id AS definition,error AS error,id AS id
 FROM (
-  SELECT seq,definition_id,'' AS id,
-    rtrim(
-      substr(trim(coalesce(error,''),char(32,9,13,10)),1,instr(trim(coalesce(error,''),char(32,9,13,10))||char(10),char(10))-1),
-        char(32,9,13)
-    ) AS error
+  SELECT seq,definition_id,'' AS id,trim(coalesce(error,''),char(32,9,13,10)) AS error
   FROM (
     SELECT seq,definition_id,execution_id,slot,attempts,retry_at,error
     FROM quorate_inbox
@@ -7443,11 +7431,7 @@ GROUP BY definition_id,error,id;
 -- failed events
 SELECT group_concat(seq) AS seqs,definition_id AS definition,error AS error,id AS id
 FROM (
-  SELECT seq,definition_id,'' AS id,
-    rtrim(
-      substr(trim(coalesce(error,''),char(32,9,13,10)),1,instr(trim(coalesce(error,''),char(32,9,13,10))||char(10),char(10))-1),
-        char(32,9,13)
-    ) AS error
+  SELECT seq,definition_id,'' AS id,trim(coalesce(error,''),char(32,9,13,10)) AS error
   FROM (
     SELECT seq,definition_id,execution_id,slot,attempts,retry_at,error
     FROM quorate_inbox
@@ -7479,11 +7463,7 @@ GROUP BY definition_id,error,id;
 -- failed events
 SELECT group_concat(seq) AS seqs,definition_id AS definition,error AS error,id AS id
 FROM (
-  SELECT seq,definition_id,'' AS id,
-    rtrim(
-      substr(trim(coalesce(error,''),char(32,9,13,10)),1,instr(trim(coalesce(error,''),char(32,9,13,10))||char(10),char(10))-1),
-        char(32,9,13)
-    ) AS error
+  SELECT seq,definition_id,'' AS id,trim(coalesce(error,''),char(32,9,13,10)) AS error
   FROM (
     SELECT seq,definition_id,execution_id,slot,attempts,retry_at,error
     FROM quorate_inbox
@@ -7500,11 +7480,7 @@ GROUP BY definition_id,error,id;
 -- failed events
 SELECT group_concat(seq) AS seqs,definition_id AS definition,error AS error,id AS id
 FROM (
-  SELECT seq,definition_id,'' AS id,
-    rtrim(
-      substr(trim(coalesce(error,''),char(32,9,13,10)),1,instr(trim(coalesce(error,''),char(32,9,13,10))||char(10),char(10))-1),
-        char(32,9,13)
-    ) AS error
+  SELECT seq,definition_id,'' AS id,trim(coalesce(error,''),char(32,9,13,10)) AS error
   FROM (
     SELECT seq,definition_id,execution_id,slot,attempts,retry_at,error
     FROM quorate_inbox
@@ -7521,11 +7497,7 @@ GROUP BY definition_id,error,id;
 -- failed events
 SELECT group_concat(seq) AS seqs,definition_id AS definition,error AS error,id AS id
 FROM (
-  SELECT seq,definition_id,'' AS id,
-    rtrim(
-      substr(trim(coalesce(error,''),char(32,9,13,10)),1,instr(trim(coalesce(error,''),char(32,9,13,10))||char(10),char(10))-1),
-        char(32,9,13)
-    ) AS error
+  SELECT seq,definition_id,'' AS id,trim(coalesce(error,''),char(32,9,13,10)) AS error
   FROM quorate_inbox
   WHERE (name IS NOT NULL OR due>0 OR parked=1) AND parked+0=1 AND execution_id=?
   ORDER BY seq+0 DESC
@@ -7536,11 +7508,7 @@ GROUP BY definition_id,error,id;
 -- failed events
 SELECT group_concat(seq) AS seqs,definition_id AS definition,error AS error,id AS id
 FROM (
-  SELECT seq,definition_id,'' AS id,
-    rtrim(
-      substr(trim(coalesce(error,''),char(32,9,13,10)),1,instr(trim(coalesce(error,''),char(32,9,13,10))||char(10),char(10))-1),
-        char(32,9,13)
-    ) AS error
+  SELECT seq,definition_id,'' AS id,trim(coalesce(error,''),char(32,9,13,10)) AS error
   FROM quorate_inbox
   WHERE parked=1
   ORDER BY seq DESC
@@ -7551,11 +7519,7 @@ GROUP BY definition_id,error,id;
 -- failed events
 SELECT group_concat(seq) AS seqs,definition_id AS definition,error AS error,id AS id
 FROM (
-  SELECT seq,definition_id,'' AS id,
-    rtrim(
-      substr(trim(coalesce(error,''),char(32,9,13,10)),1,instr(trim(coalesce(error,''),char(32,9,13,10))||char(10),char(10))-1),
-        char(32,9,13)
-    ) AS error
+  SELECT seq,definition_id,'' AS id,trim(coalesce(error,''),char(32,9,13,10)) AS error
   FROM quorate_inbox
   WHERE parked=1 AND definition_id=?
   ORDER BY seq DESC
@@ -10325,6 +10289,32 @@ ORDER BY (
   WHERE t.execution_id=e.id AND t.name||''='.edited:'||e.definition_id
 ),
   e.id;
+
+-- list
+WITH d(x) AS (VALUES (?)),k(y) AS (VALUES (?))
+SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
+  e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token
+FROM (
+  SELECT e.id AS id
+  FROM d CROSS JOIN k CROSS JOIN executions e
+  WHERE e.id IN (
+    SELECT p.id
+    FROM executions p
+    WHERE p.definition_id=d.x
+      AND p.quorate_list=k.y
+      AND p.quorate_moved>0
+      AND p.quorate_moved<?
+      AND (p.quorate_moved<? OR p.commit_token<?)
+      AND p.id<x''
+    ORDER BY p.quorate_moved,p.id
+    LIMIT ?
+  )
+  ORDER BY e.quorate_moved,e.id
+  LIMIT ?
+) q
+  CROSS JOIN executions e
+WHERE e.id=q.id
+ORDER BY e.quorate_moved,e.id;
 
 -- list
 WITH d(x) AS (VALUES (?)),k(y) AS (VALUES (?))

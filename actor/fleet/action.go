@@ -344,9 +344,7 @@ func (f *Fleet) List(ctx context.Context, q store.ListQuery) (store.Page, error)
 		return f.queued.List(ctx, q)
 	}
 	page, err := f.store.List(ctx, q).Await(ctx)
-	page.Items = slices.DeleteFunc(page.Items, func(it store.Summary) bool {
-		return it.DefinitionID == record.SettingsID || record.IsLabelHolder(&it)
-	})
+	page.Items = slices.DeleteFunc(page.Items, func(it store.Summary) bool { return it.DefinitionID == record.SettingsID })
 	return page, err
 }
 
@@ -356,7 +354,7 @@ func (f *Fleet) Count(ctx context.Context, q store.ListQuery) (store.Count, erro
 	if queued.IsSelected(q) {
 		return f.queued.Count(ctx, q)
 	}
-	n, err := f.countWithoutLabelHolders(ctx, q)
+	n, err := f.store.Count(ctx, q).Await(ctx)
 	mayIncludeSettings := err == nil && !n.More && n.N > 0 && q.DefinitionID == ""
 	if !mayIncludeSettings {
 		return n, err

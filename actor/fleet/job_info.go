@@ -106,9 +106,6 @@ func (a *address) info(ctx context.Context, id string) (JobInfo, error) {
 	if err != nil {
 		return JobInfo{}, err
 	}
-	if start == nil && record.HoldsOnlyLabels(x) { // The job was discarded, and no worker has removed its row yet.
-		return JobInfo{}, &store.NotFoundError{ID: id}
-	}
 	served := standing.Served{Store: a.Fleet.store.Sync()}
 	if err := served.Correct(ctx, start); err != nil {
 		return JobInfo{}, err

@@ -197,12 +197,6 @@ func (a *address) load(ctx context.Context, id string, result any) (*store.Execu
 		return nil, &store.InvalidError{Field: "method", Reason: "is not that of a job or a workflow"}
 	}
 	x, err := a.Fleet.queued.LatestStarted(ctx, a.Definition, id)
-	if record.HoldsOnlyLabels(x) { // The job was discarded, and no worker has removed its row yet.
-		return nil, &store.NotFoundError{ID: id}
-	}
-	if err == nil && x.Status == StatusQueued {
-		x.Outcome = "" // The row with a parked job's labels has one.
-	}
 	_, expectsNothing := result.(*struct{})
 	if err == nil && x.Status == store.StatusDone && !expectsNothing {
 		err = unpack(x.Context, result)

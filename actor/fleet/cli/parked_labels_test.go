@@ -53,6 +53,11 @@ func (j *parkedJob) describe() (text string) {
 			text += " " + string(it.Status)
 		}
 	}
+	stored, err := j.fleet.Store().List(ctx, store.ListQuery{DefinitionID: "mail"}).Await(ctx)
+	j.must(err)
+	labelled, err := j.fleet.Store().Count(ctx, store.ListQuery{Labels: []store.Label{{Name: "tried", Value: "1"}}}).Await(ctx)
+	j.must(err)
+	text += fmt.Sprint("\nstored ", len(stored.Items), " labelled ", labelled.N)
 	info, err := j.method.Info(ctx, "m")
 	text += fmt.Sprint("\ninfo ", info.State, err)
 	_, x, err := j.method.Load(ctx, "m")

@@ -40,7 +40,7 @@ func TestAFailingJobShowsWhenItWasLastTried(t *testing.T) {
 }
 
 func TestAJobThatGivesUpKeepsItsLabels(t *testing.T) {
-	for state, opts := range map[string][]fleet.Option{"parked": nil, "failed": {fleet.WithoutParking()}} {
+	for state, opts := range map[string][]fleet.Option{"failed": {fleet.WithoutParking()}} {
 		inShop(t, func(s *shop) {
 			s.down.Store(true)
 			s.deploy(func(f *fleet.Fleet) {

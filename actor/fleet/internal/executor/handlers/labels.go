@@ -1,13 +1,12 @@
 package handlers
 
 import (
-	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/actor/fleet/internal/rules/lifecycle"
 	"github.com/quorate/quorate/store"
 )
 
 // The effects of a failed attempt are dropped. But operators look for a job by its labels above all when it has given up,
-// so those of its last attempt are stored when it is parked or ends as failed.
+// so those of its last attempt are stored when it ends as failed.
 
 // noteFailedLabels remembers the labels of the attempt for e, if that is a job and has failed with err.
 func (ex *Executor) noteFailedLabels(e *store.InboxEntry, err error) {
@@ -17,17 +16,4 @@ func (ex *Executor) noteFailedLabels(e *store.InboxEntry, err error) {
 	if s := ex.batch.lastStep; err != nil && s != nil && s.Err == nil && isJobAttempt {
 		ex.batch.failedLabels = s.Commit.Labels
 	}
-}
-
-// storeFailedLabels commits them before the job is parked. Labels belong to an execution, so a new id gets a placeholder.
-func (ex *Executor) storeFailedLabels() error {
-	if len(ex.batch.failedLabels) == 0 {
-		return nil
-	}
-	x := ex.Stored.Clone()
-	record.PrepareUnrelatedCommit(x)
-	if x.Version == 0 {
-		record.MarkLabelHolder(x)
-	}
-	return ex.commitBeforeParking(&store.Commit{Execution: x, Labels: ex.batch.failedLabels}, "fleet: a parked job lacks its labels")
 }

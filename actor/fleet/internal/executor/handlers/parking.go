@@ -12,19 +12,12 @@ import (
 )
 
 // BeforePark stores what must be stored before e is parked: an entry in the timeline, the next tick of e's schedule,
-// the change to the execution that [lifecycle.Rules.DecideParking] asks for, and a job's labels.
+// and the change to the execution that [lifecycle.Rules.DecideParking] asks for.
 func (ex *Executor) BeforePark(e *store.InboxEntry, f attempt.Failure) error {
 	ex.traceParking(e, f.Text)
 	if err := ex.scheduleNextTick(e); err != nil {
 		return err
 	}
-	if err := ex.changeBeforeParking(e, f); err != nil {
-		return err
-	}
-	return ex.storeFailedLabels()
-}
-
-func (ex *Executor) changeBeforeParking(e *store.InboxEntry, f attempt.Failure) error {
 	switch ex.def.DecideParking(ex.Stored, e, causeOfParking(e, f)) {
 	case lifecycle.HaltStored:
 		return ex.halt(ex.Stored.Clone(), e, f.Err)

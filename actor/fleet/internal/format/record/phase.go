@@ -92,10 +92,7 @@ func KeepUnstarted(x *store.Execution) {
 }
 
 // Begin prepares an execution for the commit that handles its first event.
-func Begin(x *store.Execution) {
-	x.History.Delete(string(unstartedAt))
-	replaceLabelHolder(x)
-}
+func Begin(x *store.Execution) { x.History.Delete(string(unstartedAt)) }
 
 // MarkNoState records that an execution continues or ends without its first event.
 func MarkNoState(x *store.Execution) { _ = x.History.Set(noState, true) }

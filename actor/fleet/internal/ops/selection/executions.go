@@ -252,16 +252,10 @@ func (q Executions) Find(ctx context.Context, f *fleet.Fleet, limit int) (found 
 	}
 }
 
-// findsParkedByLabel reports whether q has to ask the store, since [fleet.Fleet.List] omits the rows with the labels of parked jobs.
-func (q Executions) findsParkedByLabel() bool { return len(q.Labels) > 0 && !q.hasQueued() }
-
 // Count counts the executions that q selects, up to limit.
 func (q Executions) Count(ctx context.Context, f *fleet.Fleet, limit int) (store.Count, error) {
 	q.Limit, q.NewestFirst = limit, false
 	if !q.Refined() && !q.goesByJobs() {
-		if q.findsParkedByLabel() {
-			return f.Store().Count(ctx, q.ListQuery).Await(ctx)
-		}
 		return f.Count(ctx, q.ListQuery)
 	}
 	found, more, err := q.Find(ctx, f, limit)

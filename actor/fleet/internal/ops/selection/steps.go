@@ -130,9 +130,6 @@ func (q Executions) stored(ctx context.Context, f *fleet.Fleet) (page store.Page
 	}
 	seeksHeldUp := q.onlyHeldUp && q.Error == "" && slices.Contains(q.Status, store.StatusRunning)
 	if !q.seeksCauses() && !seeksHeldUp {
-		if q.findsParkedByLabel() {
-			return f.Store().List(ctx, q.ListQuery).Await(ctx)
-		}
 		return f.List(ctx, q.ListQuery)
 	}
 	encoded, cursor, continues := strings.Cut(q.Cursor, ".")

@@ -8,7 +8,6 @@ import (
 	"strings"
 
 	"github.com/quorate/quorate/actor/fleet"
-	format "github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -140,7 +139,7 @@ func answerOf(_ any, err error) string {
 func (d *driver) compareLists() {
 	want := make(map[string]store.Status)
 	for _, in := range d.seen {
-		if in.Execution != nil && !format.HoldsOnlyLabels(in.Execution) {
+		if in.Execution != nil {
 			want[in.Execution.ID] = in.Execution.Status
 		}
 	}

@@ -149,9 +149,6 @@ func (w *world) complete(x *execution) {
 			w.succeed(x, *e)
 		default:
 			w.giveUp(x, e)
-			if w.keepLabel(x) && x.status == "" {
-				x.status, x.outcome, x.holdsLabels = running, "fleet:labels", true
-			}
 		}
 	default:
 		w.land(x, e)
@@ -159,14 +156,12 @@ func (w *world) complete(x *execution) {
 	}
 }
 
-// keepLabel reports whether a job that gives up stores the label of its last attempt. That replaces the label of the
+// keepLabel stores the label of the last attempt of a job that ends as failed. That replaces the label of the
 // last event that was written, which is the only one that is looked for.
-func (w *world) keepLabel(x *execution) bool {
-	isKept := w.writes && w.rulesOf(x).shape == job
-	if isKept {
+func (w *world) keepLabel(x *execution) {
+	if w.writes {
 		x.label = ""
 	}
-	return isKept
 }
 
 // giveUp parks an event whose handler has failed.

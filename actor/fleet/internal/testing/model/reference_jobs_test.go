@@ -69,9 +69,6 @@ func (x *execution) allowsJob(v jobView) bool {
 	if e := x.nextJob(); e != nil {
 		return v == e.jobView()
 	}
-	if x.status == running && x.holdsLabels {
-		return v == jobView{}
-	}
 	switch x.status {
 	case "":
 		return v == jobView{}

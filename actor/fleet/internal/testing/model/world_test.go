@@ -62,7 +62,6 @@ type record struct {
 type run struct {
 	status, outcome, state string // no status if it is not stored
 	begun                  bool
-	holdsLabels            bool // it was stored only for those of a parked job
 	haltedBy               string
 	endedIn                int  // the epoch
 	endedEarly             bool // during the wait for it

@@ -16,6 +16,7 @@ import (
 	"maps"
 	"slices"
 	"strings"
+	"sync/atomic"
 
 	"github.com/quorate/quorate/actor/fleet/internal/admin/control"
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
@@ -92,15 +93,15 @@ type Erasure struct {
 	Target Target
 	cleanup.Witness
 
-	db          cleanup.DB
-	caller      *caller // nil unless the application's code in a fleet has called it
-	removed     cleanup.Removed
-	hasNotified bool             // a parent or a calling run has been notified
-	noted       map[string]*note // the ids in quorate_erasing
-	changes     []tables.Logged  // the entries of the audit log that may need redaction
-	left        map[string]bool  // the shared ids that reportLeft has reported
-	idsPerTx    int              // how many ids the next transaction removes
-	overhead    int              // rows that the last pass has read, and that the next may read again
+	db         cleanup.DB
+	caller     *caller // nil unless the application's code in a fleet has called it
+	removed    cleanup.Removed
+	hasWritten atomic.Bool      // a note, a redaction, a notification or a removal may have been stored
+	noted      map[string]*note // the ids in quorate_erasing
+	changes    []tables.Logged  // the entries of the audit log that may need redaction
+	left       map[string]bool  // the shared ids that reportLeft has reported
+	idsPerTx   int              // how many ids the next transaction removes
+	overhead   int              // rows that the last pass has read, and that the next may read again
 }
 
 // Audited is Run with an entry in the audit log.
@@ -124,7 +125,7 @@ func (e *Erasure) Run(ctx context.Context, db cleanup.DB) (cleanup.Removed, erro
 	if err := e.Target.Check(); err != nil {
 		return cleanup.Removed{}, err
 	}
-	e.db, e.idsPerTx = db.Throttled(timeShare), minIDsPerTx
+	e.db, e.idsPerTx = e.notingWrites(db.Throttled(timeShare)), minIDsPerTx
 	e.caller, e.left = callerFrom(ctx), make(map[string]bool)
 	err := e.run(ctx)
 	if err == nil {
@@ -136,13 +137,26 @@ func (e *Erasure) Run(ctx context.Context, db cleanup.DB) (cleanup.Removed, erro
 	if err == nil && e.Target.Prefix {
 		e.reportGeneratedIDs(e.contextOfReports(ctx))
 	}
-	if hasChanged := e.hasNotified || e.removed != (cleanup.Removed{}); hasChanged && errors.Is(err, engine.ErrNotApplied) {
+	if hasChanged := e.hasWritten.Load() || e.removed != (cleanup.Removed{}); hasChanged && errors.Is(err, engine.ErrNotApplied) {
 		err = failure.Why(err) // it must not read as "nothing has happened"
 	}
 	if err != nil {
 		err = fmt.Errorf("erase %s: %w", e.Target, err)
 	}
 	return e.removed, err
+}
+
+// notingWrites returns a db that sets hasWritten.
+func (e *Erasure) notingWrites(db cleanup.DB) cleanup.DB {
+	exec := db.Exec
+	db.Exec = func(ctx context.Context, stmts []engine.Statement) ([]engine.Result, error) {
+		results, err := exec(ctx, stmts)
+		if err == nil || errors.Is(err, engine.ErrOutcomeUnknown) {
+			e.hasWritten.Store(true)
+		}
+		return results, err
+	}
+	return db
 }
 
 func (e *Erasure) run(ctx context.Context) (err error) {

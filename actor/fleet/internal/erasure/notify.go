@@ -60,7 +60,7 @@ func (s *scan) notifyWaiters(ctx context.Context, v *candidate) error {
 		if _, err := overtime.SubmitAlone(ctx, send); err != nil {
 			return err
 		}
-		s.hasNotified = true
+		s.hasWritten.Store(true)
 	}
 	return nil
 }

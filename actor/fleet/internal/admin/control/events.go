@@ -48,6 +48,7 @@ func (o Operator) replay(ctx context.Context, seqs []int64, refused Refusals) er
 func (o Operator) classifyParked(ctx context.Context, parked []store.InboxEntry, refused Refusals) (kept []int64, obsolete []*store.InboxEntry, _ error) {
 	for i, load := range o.loadAll(ctx, parked) {
 		e := &parked[i]
+		delete(refused, e.Seq) // An attempt that has ended in a conflict may have refused it.
 		over, err := o.endedRunOf(ctx, load, e)
 		stored, _ := load.Await(ctx) // endedRunOf has checked the error
 		switch tooLate := o.whyTooLate(stored, e); {

@@ -119,18 +119,49 @@ func (o Operator) DiscardOrRefuse(ctx context.Context, seqs ...int64) error {
 }
 
 func (o Operator) refuseRunningSteps(ctx context.Context, waiting []store.InboxEntry, refused Refusals) error {
-	running := slices.DeleteFunc(slices.Clone(waiting), func(e store.InboxEntry) bool { return !IsAtWork(&e) })
-	for i, load := range o.loadAll(ctx, running) {
-		e := &running[i]
-		switch x, err := load.Await(ctx); {
-		case errors.Is(err, store.ErrNotFound), errors.Is(err, store.ErrInvalidData):
+	healthy := slices.DeleteFunc(slices.Clone(waiting), func(e store.InboxEntry) bool {
+		return !IsAtWork(&e) && (e.Attempts > 0 || !mayHaveTurn(&e))
+	})
+	for i, load := range o.loadAll(ctx, healthy) {
+		e := &healthy[i]
+		x, err := load.Await(ctx)
+		switch {
+		case errors.Is(err, store.ErrNotFound), errors.Is(err, store.ErrInvalidData), errors.Is(err, store.ErrInvalid):
+			continue
 		case err != nil:
 			return err
-		case x.DefinitionID == e.DefinitionID && isLiveRun(x) && record.PositionIn(x).State != record.StepHung:
+		}
+		isOfStep, err := o.isEventOfStep(ctx, x, e)
+		if err != nil {
+			return err
+		}
+		if isOfStep {
 			refused[e.Seq] = refusal(fmt.Sprintf("event %d cannot be discarded: the run %q is executing a step for it; cancel the run instead", e.Seq, x.ID))
 		}
 	}
 	return nil
+}
+
+// isEventOfStep reports whether x is a run that executes a step for e. An attempt has no note in its first second, and
+// loses it after a crash. The step then belongs to the oldest event that is due.
+func (o Operator) isEventOfStep(ctx context.Context, x *store.Execution, e *store.InboxEntry) (bool, error) {
+	switch state := record.PositionIn(x).State; {
+	case x.DefinitionID != e.DefinitionID, !isLiveRun(x), state == record.StepHung:
+		return false, nil
+	case IsAtWork(e):
+		return true, nil
+	case state != record.StepRunning:
+		return false, nil
+	}
+	ahead, err := o.EventsOf(e.DefinitionID, e.ExecutionID).Find(ctx, func(other *store.InboxEntry) bool {
+		return other.Seq != e.Seq && mayHaveTurn(other) && (other.Seq < e.Seq || IsAtWork(other))
+	})
+	return ahead == nil, err
+}
+
+// mayHaveTurn reports whether e is due, and of a kind that gives a run a turn.
+func mayHaveTurn(e *store.InboxEntry) bool {
+	return !e.Parked && !e.At.After(time.Now()) && e.Event.Kind != record.WakeKind
 }
 
 // IsAtWork reports whether a handler or step is running for e, and is not hung.

@@ -19,12 +19,15 @@ import (
 )
 
 // Replay lets parked events be handled again.
-func (o Operator) Replay(ctx context.Context, seqs ...int64) error { return o.replay(ctx, seqs, nil) }
+func (o Operator) Replay(ctx context.Context, seqs ...int64) error {
+	_, err := o.ReplayAndReport(ctx, seqs, nil)
+	return err
+}
 
-// replay implements Replay. If refused is not nil, events that no handler would get stay parked, and are added to
-// refused.
-func (o Operator) replay(ctx context.Context, seqs []int64, refused Refusals) error {
-	return o.changeInParts(ctx, seqs, func(ctx context.Context, waiting, parked []store.InboxEntry) error {
+// ReplayAndReport is Replay that also returns the events that will be tried again. The others were gone, obsolete or
+// refused. If refused is not nil, events that no handler would get stay parked, and are added to refused.
+func (o Operator) ReplayAndReport(ctx context.Context, seqs []int64, refused Refusals) (replayed []int64, err error) {
+	err = o.changeInParts(ctx, seqs, func(ctx context.Context, waiting, parked []store.InboxEntry) error {
 		if err := o.notifyOwners(ctx, waiting, func([]int64) record.Wake { return record.Wake{} }); err != nil {
 			return err
 		}
@@ -36,15 +39,24 @@ func (o Operator) replay(ctx context.Context, seqs []int64, refused Refusals) er
 		if err != nil {
 			return err
 		}
+		for _, e := range waiting {
+			replayed = append(replayed, e.Seq)
+		}
 		if len(kept) == 0 {
 			return nil
 		}
+		replayed = append(replayed, kept...)
 		return untilKnown(ctx, func() error { return o.Store.Sync().Replay(ctx, kept...) })
 	})
+	if err != nil {
+		return nil, err
+	}
+	return replayed, nil
 }
 
 // classifyParked returns the sequence numbers of the parked events that can be replayed, and the obsolete events, whose
-// runs are over. Each obsolete event is bound to the execution by which it was judged. refused is as for replay.
+// runs are over. Each obsolete event is bound to the execution by which it was judged. refused is as for
+// ReplayAndReport.
 func (o Operator) classifyParked(ctx context.Context, parked []store.InboxEntry, refused Refusals) (kept []int64, obsolete []*store.InboxEntry, _ error) {
 	for i, load := range o.loadAll(ctx, parked) {
 		e := &parked[i]

@@ -51,7 +51,7 @@ func (r Refusals) errAmong(seqs []int64) error {
 // would get, and replays the rest.
 func (o Operator) ReplayOrRefuse(ctx context.Context, seqs ...int64) error {
 	refused := Refusals{}
-	if err := o.replay(ctx, seqs, refused); err != nil {
+	if _, err := o.ReplayAndReport(ctx, seqs, refused); err != nil {
 		return err
 	}
 	return refused.errAmong(seqs)

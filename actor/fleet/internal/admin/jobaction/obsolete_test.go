@@ -2,11 +2,17 @@ package jobaction_test
 
 import (
 	"errors"
+	"sync"
 	"testing"
+	"time"
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/flow"
+	"github.com/quorate/quorate/actor/fleet/internal/admin/jobaction"
+	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
+	"github.com/quorate/quorate/internal/sql/jobrows"
+	"github.com/quorate/quorate/store"
 )
 
 func TestRetryLeavesOutWhatANewerJobHasReplaced(t *testing.T) {
@@ -59,5 +65,33 @@ func TestRetryLeavesOutAChildThatItsRunDidWithout(t *testing.T) {
 		wantInAnyOrder(t, r.done.All(), "fail stopped", "fail invoice")
 		r.retry(fleet.JobQuery{ID: "done/charge"}, 1)
 		r.retry(fleet.JobQuery{Parent: "waiting"}, 1)
+	})
+}
+
+func TestRetryDoesNotCountAStartThatWasCancelledMeanwhile(t *testing.T) {
+	onEachEngine(t, func(t *testing.T, r *rig) {
+		for _, id := range []string{"a", "b"} {
+			r.send(r.mail, id, "first")
+			r.send(r.mail, id, "fail "+id)
+		}
+		r.run()()
+		action := r.action(jobaction.Retry, jobrows.Parked)
+		action.Rate = 1 // Each job gets a round of its own.
+		var operators sync.WaitGroup
+		operators.Go(func() { r.wantOutcome(action, 1, "changed meanwhile") })
+		time.Sleep(time.Second / 2)
+
+		// A cancellation is stored before the parked start is removed.
+		parked, err := r.operator.Parked(t.Context(), 0, 10)
+		harness.Must(t, err)
+		_, err = r.operator.Store().Update(t.Context(), parked[0].ExecutionID, func(c *store.Commit) error {
+			record.CancelEventsUpTo(c.Execution, parked[0].Seq)
+			return nil
+		}).Await(t.Context())
+		harness.Must(t, err)
+		operators.Wait()
+		if queued := r.list(in(fleet.JobQueued)); len(queued) != 1 {
+			t.Errorf("%d jobs are queued, want 1", len(queued))
+		}
 	})
 }

@@ -3,9 +3,11 @@ package jobaction
 import (
 	"context"
 	"errors"
+	"slices"
 	"sync"
 	"time"
 
+	"github.com/quorate/quorate/actor/fleet/internal/admin/joblist"
 	"github.com/quorate/quorate/actor/fleet/internal/admin/mending"
 	"github.com/quorate/quorate/actor/fleet/internal/report/overtime"
 	"github.com/quorate/quorate/actor/fleet/internal/tables"
@@ -71,7 +73,8 @@ func (w *work) announce(round []step) {
 }
 
 // runSteps runs the steps of a round, and returns the outcome of each. Each step with a function is a change in the
-// sense of package overtime, and so is each operation on starts.
+// sense of package overtime, and so is each operation on starts. Jobs that a replay has missed are removed from
+// their steps.
 func (w *work) runSteps(ctx context.Context, round []step) []error {
 	outcomes := make([]error, len(round))
 	var seqs [operations][]int64
@@ -83,8 +86,9 @@ func (w *work) runSteps(ctx context.Context, round []step) []error {
 			running.Go(func() { outcomes[i] = overtime.Change(ctx, s.do) })
 		}
 	}
+	replayed, replayErr := w.Mender.ReplayAndReport(ctx, seqs[replay], nil)
 	shared := [operations]error{
-		replay:  w.Mender.Replay(ctx, seqs[replay]...),
+		replay:  replayErr,
 		runNow:  w.Mender.RunNow(ctx, seqs[runNow]...),
 		discard: w.Mender.Discard(ctx, seqs[discard]...),
 	}
@@ -93,8 +97,24 @@ func (w *work) runSteps(ctx context.Context, round []step) []error {
 		if s.do == nil {
 			outcomes[i] = shared[s.onStarts]
 		}
+		if s.do == nil && s.onStarts == replay && replayErr == nil {
+			round[i].jobs = w.leaveOutUnreplayed(s.jobs, replayed)
+		}
 	}
 	return outcomes
+}
+
+// leaveOutUnreplayed returns the jobs whose starts were replayed. The others were cancelled, deleted or handled after
+// they were listed, and are counted as left out.
+func (w *work) leaveOutUnreplayed(jobs []joblist.Row, replayed []int64) (kept []joblist.Row) {
+	for _, job := range jobs {
+		if slices.Contains(replayed, job.Seq) {
+			kept = append(kept, job)
+		} else {
+			w.countLeftOut(job, hasChanged)
+		}
+	}
+	return kept
 }
 
 // count adds a round to the outcome, and returns one of its errors. It prefers an error whose effect is unknown.

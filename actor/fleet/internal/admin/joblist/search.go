@@ -21,7 +21,7 @@ import (
 //	customer: ann    a field of the input or a label, with this whole value. The value ends at the next field or phrase.
 //
 // Errors have colons too, so a field that the input lacks is looked for as a phrase. Operators paste what a row shows, so
-// an ellipsis, which marks a shortened text, matches any text.
+// an ellipsis, which marks a shortened text, matches any part of one id, error or input.
 
 // term is one word, phrase or field of a search.
 type term struct {
@@ -148,12 +148,17 @@ func isShownAs(value, text string) bool {
 	return value == text || isCut && beginning != "" && strings.HasPrefix(value, beginning)
 }
 
-// hasPieces reports whether text contains part. Each ellipsis in part matches any text.
-func hasPieces(text, part string) bool {
+// hasPieces reports whether one of texts, which have a line each, contains part. Each ellipsis in part matches any
+// characters of that line.
+func hasPieces(texts, part string) bool {
 	pieces := cutMark.Split(part, -1)
 	if strings.TrimSpace(strings.Join(pieces, "")) == "" { // ellipses alone would match every row
-		return strings.Contains(text, part)
+		return strings.Contains(texts, part)
 	}
+	return slices.ContainsFunc(strings.Split(texts, "\n"), func(text string) bool { return hasInOrder(text, pieces) })
+}
+
+func hasInOrder(text string, pieces []string) bool {
 	for _, piece := range pieces {
 		var found bool
 		if _, text, found = strings.Cut(text, piece); !found {

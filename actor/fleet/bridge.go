@@ -111,6 +111,6 @@ func (b bridge) Glance(ctx context.Context, q store.ListQuery, events int) (page
 }
 
 // JobsInState lists jobs that have not ended: see package queued.
-func (b bridge) JobsInState(ctx context.Context, q store.ListQuery, state jobrows.State, keepsError func(string) bool) (store.Page, error) {
-	return b.f.queued.InState(ctx, q, state, keepsError)
+func (b bridge) JobsInState(ctx context.Context, q store.ListQuery, state jobrows.State, withHandlers bool, keepsError func(string) bool) (store.Page, error) {
+	return b.f.queued.InState(ctx, q, state, withHandlers, keepsError)
 }

@@ -93,6 +93,8 @@ type Search struct {
 	Definition string
 	// LatestFirst turns the order within each range of an index round.
 	LatestFirst bool
+	// AnyEvent finds the events of handlers in the state too.
+	AnyEvent bool
 }
 
 // Page reads about n rows behind a place. It returns the starts among them, and the next place, or nil after the last.
@@ -133,6 +135,7 @@ func (q Search) Page(ctx context.Context, at Place, n int) (found []Start, next 
 
 func (q Search) read(ctx context.Context, from source, at Place, n int) ([]query.Row, error) {
 	b := newStatement(q.Store.Engine().Traits().Dialect, clock.Now(q.Store.Engine()))
+	b.anyEvent = q.AnyEvent
 	sql := b.rows(from, at, n, q.LatestFirst)
 	return query.Rows(ctx, q.Store, "jobs in a state", sql, b.args...)
 }

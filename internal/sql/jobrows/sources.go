@@ -66,6 +66,8 @@ type statement struct {
 	// now and until are the parameters for the present time: see stateOf.
 	now, until string
 	nowMillis  int64
+	// anyEvent gives a state also to the rows that are no starts.
+	anyEvent bool
 }
 
 func newStatement(d engine.Dialect, now time.Time) *statement {
@@ -107,6 +109,9 @@ func (b *statement) rows(s source, behind Place, n int, latestFirst bool) string
 	counts := b.countsFor(s, behind.Definition)
 	// An event may be large, and only these rows of a job's definition can be anything but a start.
 	mayBeOther := `q.due IN (1,2) OR q.parked=1`
+	if b.anyEvent {
+		mayBeOther = `false`
+	}
 	state := `CASE WHEN NOT (` + counts + `) THEN NULL WHEN (` + mayBeOther + `) AND NOT ` + facts.SQLIsStart(d, "q") + ` THEN NULL` +
 		` WHEN NOT ` + facts.SQLIsWithdrawn(d, "q") + ` THEN ` + stateOf(d, b.now, b.until) + ` END`
 	return `SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS id,` + state + ` AS state` +

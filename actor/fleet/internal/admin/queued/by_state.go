@@ -22,8 +22,9 @@ import (
 // InState returns a page of the jobs that q selects in an open state, each as the summary of its id. It reads about as
 // many events as a page holds, so the page may be short or empty even if it is not the last. The jobs of each
 // definition come in the order in which they were sent, or in reverse with NewestFirst. Each summary has the job's
-// whole last error, and is included only if keepsError accepts that error.
-func (r Reader) InState(ctx context.Context, q store.ListQuery, state jobrows.State, keepsError func(string) bool) (page store.Page, err error) {
+// whole last error, and is included only if keepsError accepts that error. withHandlers adds the queued
+// executions of handlers that have an event in the state.
+func (r Reader) InState(ctx context.Context, q store.ListQuery, state jobrows.State, withHandlers bool, keepsError func(string) bool) (page store.Page, err error) {
 	at, err := parsePlace(q.Cursor)
 	if err != nil {
 		return page, err
@@ -31,7 +32,7 @@ func (r Reader) InState(ctx context.Context, q store.ListQuery, state jobrows.St
 	if len(q.Labels) > 0 || !q.FinishedBefore.IsZero() { // a job that has not ended has neither
 		return page, nil
 	}
-	search := jobrows.Search{Store: r.Store.Sync(), State: state, Definition: q.DefinitionID, LatestFirst: q.NewestFirst}
+	search := jobrows.Search{Store: r.Store.Sync(), State: state, Definition: q.DefinitionID, LatestFirst: q.NewestFirst, AnyEvent: withHandlers}
 	starts, next, err := search.Page(ctx, at, min(cmp.Or(q.Limit, 100), storedPage))
 	if err != nil {
 		return page, err
@@ -43,8 +44,9 @@ func (r Reader) InState(ctx context.Context, q store.ListQuery, state jobrows.St
 		}
 	}
 	served := standing.Served{Store: r.Store.Sync()}
+	isListed := make(map[string]bool)
 	for some := range slices.Chunk(refs, batch) {
-		jobs, err := r.openJobs(ctx, some)
+		jobs, err := r.openJobs(ctx, some, withHandlers)
 		if err != nil {
 			return store.Page{}, err
 		}
@@ -56,7 +58,9 @@ func (r Reader) InState(ctx context.Context, q store.ListQuery, state jobrows.St
 			_, lastError := lifecycle.FailuresOf(job.First)
 			it := job.summaryOfJob()
 			it.Error = lastError
-			if isInState && matches(&q, &it) && keepsError(lastError) {
+			isRepeated := isListed[it.ID] && job.First.Event.Kind != record.StartKind // each start is a job of its own
+			if isInState && !isRepeated && matches(&q, &it) && keepsError(lastError) {
+				isListed[it.ID] = true
 				page.Items = append(page.Items, it)
 			}
 		}
@@ -69,7 +73,8 @@ func (r Reader) InState(ctx context.Context, q store.ListQuery, state jobrows.St
 }
 
 // openJobs reads the events in refs and their executions, and returns the open jobs among them, in order.
-func (r Reader) openJobs(ctx context.Context, refs []lookup.Ref) (jobs []*Execution, _ error) {
+// withHandlers adds any other event that begins an execution.
+func (r Reader) openJobs(ctx context.Context, refs []lookup.Ref, withHandlers bool) (jobs []*Execution, _ error) {
 	loads := process.LoadAll(ctx, r.Store, refs, func(ref lookup.Ref) string { return ref.ID })
 	stored := make([]*store.Execution, len(refs))
 	isReadable := make([]bool, len(refs))
@@ -89,8 +94,11 @@ func (r Reader) openJobs(ctx context.Context, refs []lookup.Ref) (jobs []*Execut
 	}
 	for i, ref := range refs {
 		e := entries[ref.Seq]
-		isStart := e != nil && e.Event.Kind == record.StartKind
-		if isStart && isReadable[i] && (r.Begins(stored[i], e) || isHeldJob(stored[i], e)) {
+		if e == nil || !isReadable[i] {
+			continue
+		}
+		isStart := e.Event.Kind == record.StartKind
+		if (isStart || withHandlers) && r.Begins(stored[i], e) || isStart && isHeldJob(stored[i], e) {
 			jobs = append(jobs, &Execution{Stored: stored[i], First: e})
 		}
 	}

@@ -86,13 +86,13 @@ func readAwaited(ctx context.Context, s *store.Store, parent *store.Execution, b
 
 // markStates gives the children that are queued for the store the states that other lists display.
 func markStates(ctx context.Context, s *store.Store, children []Row) error {
-	definitions := make(map[string]string)
+	var queued []store.Summary
 	for _, child := range children {
 		if child.Status == fleet.StatusQueued {
-			definitions[child.ID] = child.DefinitionID
+			queued = append(queued, child.Summary)
 		}
 	}
-	states, err := standing.StatesAt(ctx, s, definitions)
+	states, err := standing.StatesAt(ctx, s, queued)
 	for i, child := range children {
 		if own := states[child.ID]; len(own) > 0 && child.Standing.Phase == "" {
 			children[i].Standing.Phase = string(own[0])

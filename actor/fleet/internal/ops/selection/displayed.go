@@ -12,8 +12,9 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// For the store, a job is queued until it ends. But its row displays its state as its status, such as running or parked. A
-// status that an operator names goes by what the row displays.
+// For the store, a job is queued until it ends, and an execution of handlers until it has handled an event. But its row
+// displays its state as its status, such as running or parked. A status that an operator names goes by what
+// the row displays.
 
 // Displaying narrows q to the executions whose rows display one of some statuses; nil keeps all.
 func (q Executions) Displaying(statuses []store.Status) Executions {
@@ -55,6 +56,11 @@ func (q Executions) jobState() jobrows.State {
 	return jobrows.State(q.state)
 }
 
+// seeksFirstEvents reports whether a search for jobs takes the executions of handlers too. A state alone names only jobs and runs.
+func (q Executions) seeksFirstEvents() bool {
+	return slices.Contains(jobrows.OfFirstEvents, q.jobState()) && q.names(StatusOfJobs(q.jobState()))
+}
+
 // goesByJobs reports whether it depends on the states of an id's jobs whether q selects it.
 func (q Executions) goesByJobs() bool { return q.seeksJobs() || q.displayed != nil && q.hasQueued() }
 
@@ -84,7 +90,7 @@ func (q Executions) keepDisplayed(ctx context.Context, f *fleet.Fleet, list []st
 		if !q.hasQueued() { // it was found by its stored status
 			return true
 		}
-		if len(states[it.ID]) == 0 { // its first event is for a handler
+		if len(states[it.ID]) == 0 { // its first event waits for a handler
 			return !q.names(fleet.StatusQueued)
 		}
 		return !q.takesJobs(states[it.ID][0])

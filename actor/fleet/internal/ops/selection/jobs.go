@@ -42,7 +42,7 @@ func (q Executions) pageByState(ctx context.Context, f *fleet.Fleet) (page store
 	}
 	q.Cursor = cursor
 	if q.takesJobs(q.jobState()) {
-		page, err = hidden.Of(f).JobsInState(ctx, q.ListQuery, q.jobState(), q.keepsErrorOfJob)
+		page, err = hidden.Of(f).JobsInState(ctx, q.ListQuery, q.jobState(), q.seeksFirstEvents(), q.keepsErrorOfJob)
 	}
 	if q.onlyIDs != nil {
 		page.Items = slices.DeleteFunc(page.Items, func(it store.Summary) bool { return !q.onlyIDs[it.ID] })
@@ -73,15 +73,10 @@ func mayBeJob(it *store.Summary) bool {
 	return it.Status == fleet.StatusQueued || isHeld
 }
 
-// jobStates returns, by id, the states of the jobs that wait at the executions of a list: see [jobrows.StatesAt].
+// jobStates returns, by id, the states of the jobs and first events that wait at the executions of a list: see [standing.StatesAt].
 func jobStates(ctx context.Context, f *fleet.Fleet, list []store.Summary) (map[string][]jobrows.State, error) {
-	definitions := make(map[string]string)
-	for _, it := range list {
-		if mayBeJob(&it) {
-			definitions[it.ID] = it.DefinitionID
-		}
-	}
-	return standing.StatesAt(ctx, f.Store().Sync(), definitions)
+	open := slices.DeleteFunc(slices.Clone(list), func(it store.Summary) bool { return !mayBeJob(&it) })
+	return standing.StatesAt(ctx, f.Store().Sync(), open)
 }
 
 // spareOtherJobs takes those out of a list at whose id the action would end or remove a job that is not in the selected

@@ -10,6 +10,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/actor/fleet/internal/format/runlog"
 	"github.com/quorate/quorate/actor/fleet/internal/report/words"
+	"github.com/quorate/quorate/actor/fleet/internal/rules/lifecycle"
 	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/internal/sql/inboxrow"
 	"github.com/quorate/quorate/internal/sql/jobrows"
@@ -20,8 +21,8 @@ import (
 type Standing struct {
 	// Status is what a filter finds it by.
 	Status store.Status
-	// Phase is what no status tells, or "": halted, cancelling, the state of a job that has not ended, or retrying for a
-	// run whose turn has failed.
+	// Phase is what no status tells, or "": halted, cancelling, the state of a job that has not ended or of a first event,
+	// or retrying for a run whose turn has failed.
 	Phase string
 	// At is where a listed run stands, if that is known.
 	At record.Position
@@ -109,10 +110,26 @@ func StandingOf(in *fleet.Inspection) (s Standing) {
 		s.Phase = in.Phase
 	} else if in.Job != nil && s.Status == fleet.StatusQueued {
 		s.Phase = string(in.Job.State)
+	} else if s.Status == fleet.StatusQueued {
+		s.Phase = string(stateOfFirstEvents(in))
 	} else if in.Execution != nil && isCancelledRun(in.Execution) {
 		s.Phase = record.Cancelling
 	}
 	return s
+}
+
+// stateOfFirstEvents is what [jobrows.FirstEventsAt] puts first, or "".
+func stateOfFirstEvents(in *fleet.Inspection) jobrows.State {
+	for _, state := range jobrows.OfFirstEvents {
+		hasState := func(e store.InboxEntry) bool {
+			isOwn := e.DefinitionID == in.Definition.DefinitionID && e.Name == ""
+			return isOwn && lifecycle.StateOfJob(nil, &e, time.Now()) == state
+		}
+		if slices.ContainsFunc(in.Waiting, hasState) {
+			return state
+		}
+	}
+	return ""
 }
 
 // isCancelledRun reports whether a run has taken its request to cancel, and has not ended yet.

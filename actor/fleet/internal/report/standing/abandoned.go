@@ -7,6 +7,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/actor/fleet/internal/tables"
 	"github.com/quorate/quorate/internal/sql/facts"
 	"github.com/quorate/quorate/internal/sql/inboxrow"
@@ -65,10 +66,18 @@ func (s *Served) Correct(ctx context.Context, e *store.InboxEntry) error {
 	return err
 }
 
-// StatesAt is [jobrows.StatesAt] without attempts that no worker can be running. It takes the definition of each id.
-func StatesAt(ctx context.Context, s *store.Store, definitions map[string]string) (map[string][]jobrows.State, error) {
+// StatesAt is [jobrows.StatesAt] without attempts that no worker can be running. For the queued executions of the list,
+// it adds [jobrows.FirstEventsAt].
+func StatesAt(ctx context.Context, s *store.Store, list []store.Summary) (map[string][]jobrows.State, error) {
+	definitions := make(map[string]string)
+	for _, it := range list {
+		definitions[it.ID] = it.DefinitionID
+	}
 	states, err := jobrows.StatesAt(ctx, s, slices.Sorted(maps.Keys(definitions)))
 	if err != nil {
+		return nil, err
+	}
+	if err := addFirstEvents(ctx, s, list, states); err != nil {
 		return nil, err
 	}
 	served := Served{Store: s}
@@ -85,4 +94,28 @@ func StatesAt(ctx context.Context, s *store.Store, definitions map[string]string
 		}
 	}
 	return states, nil
+}
+
+// addFirstEvents puts a handler that runs before the states of an id, and its other events behind them.
+func addFirstEvents(ctx context.Context, s *store.Store, list []store.Summary, states map[string][]jobrows.State) error {
+	queued := make(map[string][]string) // by definition
+	for _, it := range list {
+		if it.Status == record.StatusQueued {
+			queued[it.DefinitionID] = append(queued[it.DefinitionID], it.ID)
+		}
+	}
+	for _, definition := range slices.Sorted(maps.Keys(queued)) {
+		found, err := jobrows.FirstEventsAt(ctx, s, definition, queued[definition])
+		if err != nil {
+			return err
+		}
+		for id, own := range found {
+			if own[0] == jobrows.Running {
+				states[id] = append(own, states[id]...)
+			} else {
+				states[id] = append(states[id], own...)
+			}
+		}
+	}
+	return nil
 }

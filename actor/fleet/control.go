@@ -21,6 +21,8 @@ import (
 // its children are cancelled. If the execution does not exist and no event is waiting to create it, the
 // request has no effect and the worker logs the id.
 //
+// A typed record has no worker, so a request to cancel one waits until you discard it or terminate the record.
+//
 // Cancelling a parked workflow run makes it run its compensations and end, with two exceptions:
 //
 //   - If the workflow panics outside a step, the run is parked again, because the code after the panic might

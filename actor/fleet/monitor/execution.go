@@ -83,6 +83,14 @@ func (v *one) HasMailbox() bool {
 	return len(v.Waiting) > 0 && !isOnlyOwnStart
 }
 
+// AsksNoWorker reports whether an event is a request, as to cancel, that concerns a typed record without a worker, or an id
+// that has no execution.
+func (v *one) AsksNoWorker(e store.InboxEntry) bool {
+	isRecord := v.Execution != nil && record.IsTypedRecord(v.Execution)
+	isGone := v.Execution == nil && v.Standing.Status == ""
+	return record.IsRequestToWorker(&e) && v.Definition.Processes == 0 && (isRecord || isGone)
+}
+
 // Clashes reports whether an event is for another definition than the one that has this id.
 func (v *one) Clashes(e store.InboxEntry) bool { return selection.Clashes(&e, v.Execution) }
 

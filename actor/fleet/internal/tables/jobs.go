@@ -61,18 +61,18 @@ type Sort string
 // The sorts.
 const (
 	OfJobOrRun Sort = "job or run"
-	OfHandlers Sort = "handlers"
-	OfAny      Sort = "any" // it has not begun, has ended early, or is the job of a release that kept no record
+	OfHandlers Sort = "handlers" // or typed records, which alone are pending
+	OfAny      Sort = "any"      // it has not begun, has ended early, or is the job of a release that kept no record
 )
 
 // Shelves returns those that are not empty.
 func (t Jobs) Shelves(ctx context.Context) (shelves []Shelf, _ error) {
 	d := t.dialect()
 	sort := `CASE WHEN ` + facts.SQLIsRun(d, "e") + ` OR ` + facts.SQLHas(d, "e.data", "history", inboxrow.JobRecord) + ` THEN '` + string(OfJobOrRun) + `'` +
-		` WHEN k.y IN ('RUNNING','RUNNING+') AND NOT ` + facts.SQLHas(d, "e.data", "history", record.UnstartedKey) +
+		` WHEN k.y IN ('PENDING','PENDING+') OR k.y IN ('RUNNING','RUNNING+') AND NOT ` + facts.SQLHas(d, "e.data", "history", record.UnstartedKey) +
 		` OR k.y IN ('DONE','DONE+') AND NOT ` + facts.SQLIsReusable(d, "e") + ` THEN '` + string(OfHandlers) + `' ELSE '` + string(OfAny) + `' END`
 	rows, err := query.Rows(ctx, byKey(t.Store), "shelves", `WITH RECURSIVE `+query.Definitions("executions n WHERE true")+`,`+
-		`s(y) AS (VALUES ('RUNNING'),('SUSPENDED'),('DONE'),('FAILED'),('CANCELLED')),k(y) AS (SELECT y FROM s UNION ALL SELECT y||'+' FROM s)`+
+		`s(y) AS (VALUES ('PENDING'),('RUNNING'),('SUSPENDED'),('DONE'),('FAILED'),('CANCELLED')),k(y) AS (SELECT y FROM s UNION ALL SELECT y||'+' FROM s)`+
 		` SELECT d.x AS definition,k.y AS list,(SELECT `+sort+` FROM executions e`+query.NoSortOn(d)+` WHERE e.definition_id=d.x AND e.quorate_list=k.y`+
 		` ORDER BY e.quorate_moved DESC LIMIT 1) AS sort FROM d CROSS JOIN k WHERE d.x<>''`)
 	for _, row := range rows {

@@ -209,7 +209,15 @@ func (o Operator) apply(ctx context.Context, x *store.Execution, in lifecycle.In
 	switch lifecycle.On(in, x) {
 	case lifecycle.End:
 		s.Check(o.FindParent(ctx, x))
+		isRecord := record.IsTypedRecord(x)
 		o.terminate(ctx, s, first)
+		if isRecord {
+			hasTaken, err := o.takeRequestsToRecord(ctx, s)
+			s.Check(err)
+			if hasTaken { // A wake event would stay in their place.
+				return s
+			}
+		}
 	case lifecycle.Hold:
 		record.Suspend(x)
 	case lifecycle.GoOn:

@@ -51,7 +51,7 @@ func readCatalog(ctx context.Context, t tables.Jobs, definition string) (c catal
 			c.ended = append(c.ended, tables.EndedOf(name)...)
 		}
 	}
-	c.shelves = slices.DeleteFunc(c.shelves, func(s tables.Shelf) bool { return !c.has(s.Definition) })
+	c.shelves = slices.DeleteFunc(c.shelves, func(s tables.Shelf) bool { return !c.has(s.Definition) || s.Status == store.StatusPending })
 	return c, nil
 }
 

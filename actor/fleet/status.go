@@ -280,6 +280,13 @@ func (f *Fleet) Inspect(ctx context.Context, id string) (*Inspection, error) {
 	if err != nil {
 		return nil, err
 	} else if run != nil {
+		if in.Definition.Processes == 0 {
+			at := record.PositionIn(x)
+			if err := served.CorrectStep(ctx, name, &at); err != nil {
+				return nil, err
+			}
+			run.hasNoWorker = at.State == record.StepWaiting
+		}
 		in.Journal, parked = run.journal(inspectedEntries), replies.DescribeParked(ctx, f.store.Sync(), x, run.entries)
 	}
 	obstacle, err := f.describeObstacle(ctx, in)

@@ -93,6 +93,8 @@ type storedRun struct {
 	header  runlog.Header
 	entries []*runlog.Entry
 	broken  error
+	// hasNoWorker is set if no process can be running the steps that the journal has as running.
+	hasNoWorker bool
 }
 
 // readRun returns nil if x is nil or has no journal.
@@ -152,6 +154,8 @@ func (r *storedRun) entry(e *runlog.Entry) JournalEntry {
 		out.State = "abandoned"
 	case e.IsInBackoff():
 		out.State, out.Due = "retrying", at(e.Due)
+	case r.hasNoWorker && e.State == runlog.Running && (e.Kind == runlog.Step || e.Kind == runlog.Undo):
+		out.State = string(runlog.Waiting)
 	case e.Open():
 		out.Due = at(e.Due)
 	}

@@ -79,7 +79,7 @@ func (w *workflowPicture) add(s oncall.Stand) {
 		order = ""
 	}
 	if s.State != "" {
-		row.Link = link("view", "executions", "definition", s.DefinitionID, "step", s.Step, "state", s.State, "order", order)
+		row.Link = link("view", "executions", "definition", s.DefinitionID, "step", s.Step, "state", s.State.Stored(), "order", order)
 	}
 	w.Rows, w.most = append(w.Rows, row), max(w.most, s.Runs.N)
 }

@@ -30,6 +30,17 @@ const (
 // StepStates lists all states, the most urgent first.
 var StepStates = []StepState{StepParked, StepHung, StepRetrying, StepRunning, StepReceiving, StepAwaiting, StepSleeping, StepSuspended, StepFailed}
 
+// StepWaiting is what operators see of a running step whose workflow has no worker. It is never stored.
+const StepWaiting StepState = "waiting"
+
+// Stored returns the state by which a filter finds a run.
+func (s StepState) Stored() StepState {
+	if s == StepWaiting {
+		return StepRunning
+	}
+	return s
+}
+
 // HoldsUp reports whether a run in this state has an error although it is running.
 func (s StepState) HoldsUp() bool { return s == StepHung || s == StepRetrying }
 

@@ -66,8 +66,9 @@ func stands(ctx context.Context, s *store.Store, q Query) (all []Stand, err erro
 	if err != nil {
 		return nil, err
 	}
+	served := &standing.Served{Store: s}
 	for _, name := range names {
-		t := tally{definition: name, at: make(map[[2]string]int)}
+		t := tally{definition: name, served: served, at: make(map[[2]string]int)}
 		for _, r := range held {
 			if r.DefinitionID == name {
 				t.add(r.Position, r.More, false)
@@ -86,6 +87,7 @@ func stands(ctx context.Context, s *store.Store, q Query) (all []Stand, err erro
 // tally counts the runs of one workflow.
 type tally struct {
 	definition string
+	served     *standing.Served
 	stands     []Stand
 	at         map[[2]string]int // by step and state
 }
@@ -123,6 +125,9 @@ func (t *tally) sample(ctx context.Context, s *store.Store, status store.Status,
 	for i := range found {
 		it := &found[i]
 		if p := record.PositionOf(it); !p.State.HoldsUp() {
+			if err := t.served.CorrectStep(ctx, t.definition, &p); err != nil {
+				return err
+			}
 			p.Since = cmp.Or(p.Since, it.MovedAt)
 			t.add(p, more, i >= early)
 		}

@@ -47,7 +47,8 @@ func New(j *fleet.Journal) (c Chart) {
 	for _, e := range entries {
 		r, from := Row{JournalEntry: e, Took: "-"}, e.Began.Sub(entries[0].Began)
 		var took time.Duration
-		if e.State != "registered" && e.State != "abandoned" {
+		waitsForWorker := e.State == "waiting" && !r.IsWait() && e.Due.IsZero()
+		if e.State != "registered" && e.State != "abandoned" && !waitsForWorker {
 			took = max(0, cmp.Or(e.Ended, now).Sub(e.Began))
 			r.Took, r.took = timeline.Duration(took), took
 		}

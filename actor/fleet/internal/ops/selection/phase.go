@@ -9,6 +9,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/actor/fleet/internal/format/runlog"
+	"github.com/quorate/quorate/actor/fleet/internal/report/standing"
 	"github.com/quorate/quorate/actor/fleet/internal/report/words"
 	"github.com/quorate/quorate/actor/fleet/internal/rules/lifecycle"
 	"github.com/quorate/quorate/internal/base/hidden"
@@ -52,7 +53,7 @@ func (s Standing) State() string {
 	case jobrows.State(s.Phase).IsOpen():
 		return s.Phase
 	}
-	return string(s.At.State)
+	return string(s.At.State.Stored())
 }
 
 // Step returns the step with its state, as in "charge (retrying, 22 attempts left)", or "".
@@ -62,6 +63,8 @@ func (s Standing) Step() string {
 		return at.Step
 	case at.State == record.StepRetrying:
 		return at.Step + " (retrying, " + words.Number(store.Count{N: at.Left}, "attempt") + " left)"
+	case at.State == record.StepWaiting:
+		return at.Step + " (waiting for a worker)"
 	default:
 		return at.Step + " (" + string(at.State) + ")"
 	}
@@ -142,7 +145,7 @@ func isCancelledRun(x *store.Execution) bool {
 func noteCancelledRuns(ctx context.Context, f *fleet.Fleet, list []store.Summary, all map[string]Standing) error {
 	atWork := slices.DeleteFunc(slices.Clone(list), func(it store.Summary) bool {
 		at := all[it.ID].At.State
-		return at != record.StepRunning && at != record.StepAwaiting && !at.HoldsUp()
+		return at.Stored() != record.StepRunning && at != record.StepAwaiting && !at.HoldsUp()
 	})
 	return visitLoaded(ctx, f, atWork, func(x *store.Execution) {
 		if isCancelledRun(x) {
@@ -154,6 +157,7 @@ func noteCancelledRuns(ctx context.Context, f *fleet.Fleet, list []store.Summary
 // Standings returns those of a list that q has selected, by id.
 func (q Executions) Standings(ctx context.Context, f *fleet.Fleet, list []store.Summary) (map[string]Standing, error) {
 	all := make(map[string]Standing, len(list))
+	served := standing.Served{Store: f.Store().Sync()}
 	for some := range slices.Chunk(list, 500) {
 		some, err := withUnbegunQueued(ctx, f, some)
 		if err != nil {
@@ -166,6 +170,9 @@ func (q Executions) Standings(ctx context.Context, f *fleet.Fleet, list []store.
 		open, sent := []string{}, make(map[string]time.Time)
 		for _, it := range some {
 			s := Standing{Status: it.Status, At: record.PositionOf(&it)}
+			if err := served.CorrectStep(ctx, it.DefinitionID, &s.At); err != nil {
+				return nil, err
+			}
 			if record.IsHalted(&it) {
 				s.Phase = record.Halted.String()
 			}

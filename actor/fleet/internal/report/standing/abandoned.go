@@ -66,6 +66,18 @@ func (s *Served) Correct(ctx context.Context, e *store.InboxEntry) error {
 	return err
 }
 
+// CorrectStep lets a step wait that no worker can be running.
+func (s *Served) CorrectStep(ctx context.Context, definition string, p *record.Position) error {
+	if p.State != record.StepRunning {
+		return nil
+	}
+	isServed, err := s.Has(ctx, definition)
+	if err == nil && !isServed {
+		p.State = record.StepWaiting
+	}
+	return err
+}
+
 // StatesAt is [jobrows.StatesAt] without attempts that no worker can be running. For the queued executions of the list,
 // it adds [jobrows.FirstEventsAt].
 func StatesAt(ctx context.Context, s *store.Store, list []store.Summary) (map[string][]jobrows.State, error) {

@@ -149,6 +149,7 @@ func lists() []bound {
 		is("count jobs", 10_000, 0, "counts to 1,000, with a look for the execution of each"),
 		is("jobs in a state", 10_000, 0, "a page of up to 1,000, likewise"),
 		is("jobs at ids", 3000, 0, "the starts at up to 250 ids"),
+		is("first events at ids", 3000, 0, "the parked and retried events at up to 250 ids, and the handlers that run for their definition"),
 		is("failed turns", 3000, 0, "the events at up to 250 ids that wait for another attempt"),
 		is("running attempts", 10_000, 0, "the latest 1,000 notes of a definition").rare(),
 		is("view of jobs", 200, 0, "the rows of one id, looked for in the part of each state"),

@@ -9875,6 +9875,163 @@ DELETE
 FROM timers t USING w
 WHERE t.execution_id=ANY(ARRAY[w.id]) AND t.path=w.path AND t.fire_at=ANY(ARRAY[w.at]) AND true;
 
+-- first events at ids
+SELECT q.execution_id AS id,
+  CASE
+    WHEN q.parked=1 THEN 'parked'
+    WHEN (
+      CASE
+        WHEN strpos(q.error,'running since ')>0
+          THEN substring(
+            q.error
+            FROM E'(?:^|\n)(running since [0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z in process [0-9]+ on [^ \n]*)$'
+          )
+      END IS NOT NULL
+        AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+    )
+      THEN 'running'
+    WHEN q.attempts>0 THEN 'retrying'
+    WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
+    ELSE 'queued'
+  END AS state
+FROM quorate_inbox q
+WHERE name IS NULL
+  AND (attempts+retry_at+parked>0 OR error<>'')
+  AND (CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END)=3
+  AND definition_id=substr(?3,2)
+  AND execution_id||'' IN (substr(?,2))
+  AND NOT CASE
+    WHEN q.slot>=0 AND strpos(q.event,',"kind":"start",') BETWEEN 1 AND strpos(substr(q.event,2,200),chr(123)) THEN true
+    WHEN strpos(CAST(q.event AS TEXT),'"start"')>0 THEN coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+    ELSE false
+  END
+  AND NOT coalesce(
+    (
+      SELECT CASE
+        WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
+          THEN q.seq<=CAST(
+            substring(quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}') AS bigint
+          )
+            AND NOT (
+              q.exhausted_after>0
+                AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                AND CASE
+                  WHEN strpos(CAST(w.data AS TEXT),'"last_failure"')>0
+                    THEN quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'last_failure') IS NOT NULL
+                  ELSE false
+                END
+            )
+      END
+      FROM executions w
+      WHERE w.id=q.execution_id
+    ),
+      false
+  )
+UNION
+SELECT q.execution_id AS id,
+  CASE
+    WHEN q.parked=1 THEN 'parked'
+    WHEN (
+      CASE
+        WHEN strpos(q.error,'running since ')>0
+          THEN substring(
+            q.error
+            FROM E'(?:^|\n)(running since [0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z in process [0-9]+ on [^ \n]*)$'
+          )
+      END IS NOT NULL
+        AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+    )
+      THEN 'running'
+    WHEN q.attempts>0 THEN 'retrying'
+    WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
+    ELSE 'queued'
+  END AS state
+FROM quorate_inbox q
+WHERE retry_at>0
+  AND parked=0
+  AND execution_id IN (substr(?,2))
+  AND definition_id||''=substr(?3,2)
+  AND coalesce(name,'')=''
+  AND NOT CASE
+    WHEN q.slot>=0 AND strpos(q.event,',"kind":"start",') BETWEEN 1 AND strpos(substr(q.event,2,200),chr(123)) THEN true
+    WHEN strpos(CAST(q.event AS TEXT),'"start"')>0 THEN coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+    ELSE false
+  END
+  AND NOT coalesce(
+    (
+      SELECT CASE
+        WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
+          THEN q.seq<=CAST(
+            substring(quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}') AS bigint
+          )
+            AND NOT (
+              q.exhausted_after>0
+                AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                AND CASE
+                  WHEN strpos(CAST(w.data AS TEXT),'"last_failure"')>0
+                    THEN quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'last_failure') IS NOT NULL
+                  ELSE false
+                END
+            )
+      END
+      FROM executions w
+      WHERE w.id=q.execution_id
+    ),
+      false
+  )
+UNION
+SELECT q.execution_id AS id,
+  CASE
+    WHEN q.parked=1 THEN 'parked'
+    WHEN (
+      CASE
+        WHEN strpos(q.error,'running since ')>0
+          THEN substring(
+            q.error
+            FROM E'(?:^|\n)(running since [0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z in process [0-9]+ on [^ \n]*)$'
+          )
+      END IS NOT NULL
+        AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+    )
+      THEN 'running'
+    WHEN q.attempts>0 THEN 'retrying'
+    WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
+    ELSE 'queued'
+  END AS state
+FROM quorate_inbox q
+WHERE (name IS NOT NULL OR due>0 OR parked=1)
+  AND parked+0=1
+  AND execution_id IN (substr(?,2))
+  AND definition_id||''=substr(?3,2)
+  AND coalesce(name,'')=''
+  AND NOT CASE
+    WHEN q.slot>=0 AND strpos(q.event,',"kind":"start",') BETWEEN 1 AND strpos(substr(q.event,2,200),chr(123)) THEN true
+    WHEN strpos(CAST(q.event AS TEXT),'"start"')>0 THEN coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+    ELSE false
+  END
+  AND NOT coalesce(
+    (
+      SELECT CASE
+        WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
+          THEN q.seq<=CAST(
+            substring(quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}') AS bigint
+          )
+            AND NOT (
+              q.exhausted_after>0
+                AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                AND CASE
+                  WHEN strpos(CAST(w.data AS TEXT),'"last_failure"')>0
+                    THEN quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'last_failure') IS NOT NULL
+                  ELSE false
+                END
+            )
+      END
+      FROM executions w
+      WHERE w.id=q.execution_id
+    ),
+      false
+  );
+
 -- forget events
 DELETE
 FROM processed_events
@@ -10861,6 +11018,68 @@ FROM quorate_inbox q
 WHERE due=0 AND parked=0 AND (definition_id,seq)>(substr(?4,2),?3) AND definition_id<=substr(?4,2)
 ORDER BY definition_id,q.seq
 LIMIT 995;
+
+-- jobs in a state
+SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS id,
+  CASE
+    WHEN NOT (true) THEN NULL
+    WHEN (false)
+      AND NOT CASE
+        WHEN q.slot>=0 AND strpos(q.event,',"kind":"start",') BETWEEN 1 AND strpos(substr(q.event,2,200),chr(123)) THEN true
+        WHEN strpos(CAST(q.event AS TEXT),'"start"')>0 THEN coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+        ELSE false
+      END
+      THEN NULL
+    WHEN NOT coalesce(
+      (
+        SELECT CASE
+          WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
+            THEN q.seq<=CAST(
+              substring(
+                quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
+              ) AS bigint
+            )
+              AND NOT (
+                q.exhausted_after>0
+                  AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                  AND CASE
+                    WHEN strpos(CAST(w.data AS TEXT),'"last_failure"')>0
+                      THEN quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'last_failure') IS NOT NULL
+                    ELSE false
+                  END
+              )
+        END
+        FROM executions w
+        WHERE w.id=q.execution_id
+      ),
+        false
+    )
+      THEN CASE
+        WHEN q.parked=1 THEN 'parked'
+        WHEN (
+          CASE
+            WHEN strpos(q.error,'running since ')>0
+              THEN substring(
+                q.error
+                FROM E'(?:^|\n)(running since [0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z in process [0-9]+ on [^ \n]*)$'
+              )
+          END IS NOT NULL
+            AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+        )
+          THEN 'running'
+        WHEN q.attempts>0 THEN 'retrying'
+        WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
+        ELSE 'queued'
+      END
+  END AS state
+FROM quorate_inbox q
+WHERE name IS NULL
+  AND (attempts+retry_at+parked>0 OR error<>'')
+  AND definition_id=substr(?4,2)
+  AND ((CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END),seq)>(3,?3)
+  AND (CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END)<=3
+ORDER BY (CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END),q.seq
+LIMIT 1000;
 
 -- jobs in a state
 SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS id,
@@ -15205,7 +15424,7 @@ WITH RECURSIVE d(x) AS (
   FROM d
   WHERE d.x IS NOT NULL
 ),
-  s(y) AS (VALUES ('RUNNING'),('SUSPENDED'),('DONE'),('FAILED'),('CANCELLED')),
+  s(y) AS (VALUES ('PENDING'),('RUNNING'),('SUSPENDED'),('DONE'),('FAILED'),('CANCELLED')),
   k(y) AS (SELECT y FROM s UNION ALL SELECT y||'+' FROM s)
 SELECT d.x AS definition,k.y AS list,
   (
@@ -15221,12 +15440,13 @@ SELECT d.x AS definition,k.y AS list,
           ELSE false
         END
         THEN 'job or run'
-      WHEN k.y IN ('RUNNING','RUNNING+')
-        AND NOT CASE
-          WHEN strpos(CAST(e.data AS TEXT),'"unstarted_at_version"')>0
-            THEN quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'unstarted_at_version') IS NOT NULL
-          ELSE false
-        END
+      WHEN k.y IN ('PENDING','PENDING+')
+        OR k.y IN ('RUNNING','RUNNING+')
+          AND NOT CASE
+            WHEN strpos(CAST(e.data AS TEXT),'"unstarted_at_version"')>0
+              THEN quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'unstarted_at_version') IS NOT NULL
+            ELSE false
+          END
         OR k.y IN ('DONE','DONE+')
           AND NOT CASE
             WHEN strpos(CAST(e.data AS TEXT),'"quorate_reusable"')>0

@@ -7744,6 +7744,184 @@ WHERE (execution_id,path,fire_at) IN (
   SELECT w.id,w.path,w.at FROM w WHERE NOT EXISTS(SELECT 1 FROM quorate_lost l WHERE l.id=w.id)
 );
 
+-- first events at ids
+SELECT q.execution_id AS id,
+  CASE
+    WHEN q.parked=1 THEN 'parked'
+    WHEN (
+      CASE
+        WHEN instr(q.error,'running since ')>0
+          THEN (
+            SELECT l
+            FROM (SELECT substr(q.error,length(rtrim(q.error,replace(q.error,char(10),'')))+1) AS l)
+            WHERE l GLOB 'running since [0-9][0-9][0-9][0-9]-[0-9][0-9]-[0-9][0-9]T[0-9][0-9]:[0-9][0-9]:[0-9][0-9]Z in process [0-9]* on *'
+              AND NOT (l GLOB '* on * *' OR l GLOB '* process *[^0-9]* on *')
+          )
+      END IS NOT NULL
+        AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+    )
+      THEN 'running'
+    WHEN q.attempts>0 THEN 'retrying'
+    WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
+    ELSE 'queued'
+  END AS state
+FROM quorate_inbox q
+WHERE name IS NULL
+  AND (attempts+retry_at+parked>0 OR error<>'')
+  AND (CASE WHEN parked=1 THEN 4 WHEN instr(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END)=3
+  AND definition_id=substr(?3,2)
+  AND execution_id||'' IN (substr(?,2))
+  AND NOT CASE
+    WHEN q.slot>=0 AND instr(q.event,',"kind":"start",') BETWEEN 1 AND instr(substr(q.event,2,200),char(123)) THEN true
+    WHEN instr(CAST(q.event AS TEXT),'"start"')>0
+      THEN coalesce(
+        CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
+      )
+    ELSE false
+  END
+  AND NOT coalesce(
+    (
+      SELECT CASE
+        WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
+          THEN q.seq<=CASE
+            WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."history"."withdrawn_up_to"')
+          END
+            AND NOT (
+              q.exhausted_after>0
+                AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                AND CASE
+                  WHEN instr(CAST(w.data AS TEXT),'"last_failure"')>0
+                    THEN CASE
+                      WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."history"."last_failure"')
+                    END IS NOT NULL
+                  ELSE false
+                END
+            )
+      END
+      FROM executions w
+      WHERE w.id=q.execution_id
+    ),
+      false
+  )
+UNION
+SELECT q.execution_id AS id,
+  CASE
+    WHEN q.parked=1 THEN 'parked'
+    WHEN (
+      CASE
+        WHEN instr(q.error,'running since ')>0
+          THEN (
+            SELECT l
+            FROM (SELECT substr(q.error,length(rtrim(q.error,replace(q.error,char(10),'')))+1) AS l)
+            WHERE l GLOB 'running since [0-9][0-9][0-9][0-9]-[0-9][0-9]-[0-9][0-9]T[0-9][0-9]:[0-9][0-9]:[0-9][0-9]Z in process [0-9]* on *'
+              AND NOT (l GLOB '* on * *' OR l GLOB '* process *[^0-9]* on *')
+          )
+      END IS NOT NULL
+        AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+    )
+      THEN 'running'
+    WHEN q.attempts>0 THEN 'retrying'
+    WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
+    ELSE 'queued'
+  END AS state
+FROM quorate_inbox q
+WHERE retry_at>0
+  AND parked=0
+  AND execution_id IN (substr(?,2))
+  AND definition_id||''=substr(?3,2)
+  AND coalesce(name,'')=''
+  AND NOT CASE
+    WHEN q.slot>=0 AND instr(q.event,',"kind":"start",') BETWEEN 1 AND instr(substr(q.event,2,200),char(123)) THEN true
+    WHEN instr(CAST(q.event AS TEXT),'"start"')>0
+      THEN coalesce(
+        CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
+      )
+    ELSE false
+  END
+  AND NOT coalesce(
+    (
+      SELECT CASE
+        WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
+          THEN q.seq<=CASE
+            WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."history"."withdrawn_up_to"')
+          END
+            AND NOT (
+              q.exhausted_after>0
+                AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                AND CASE
+                  WHEN instr(CAST(w.data AS TEXT),'"last_failure"')>0
+                    THEN CASE
+                      WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."history"."last_failure"')
+                    END IS NOT NULL
+                  ELSE false
+                END
+            )
+      END
+      FROM executions w
+      WHERE w.id=q.execution_id
+    ),
+      false
+  )
+UNION
+SELECT q.execution_id AS id,
+  CASE
+    WHEN q.parked=1 THEN 'parked'
+    WHEN (
+      CASE
+        WHEN instr(q.error,'running since ')>0
+          THEN (
+            SELECT l
+            FROM (SELECT substr(q.error,length(rtrim(q.error,replace(q.error,char(10),'')))+1) AS l)
+            WHERE l GLOB 'running since [0-9][0-9][0-9][0-9]-[0-9][0-9]-[0-9][0-9]T[0-9][0-9]:[0-9][0-9]:[0-9][0-9]Z in process [0-9]* on *'
+              AND NOT (l GLOB '* on * *' OR l GLOB '* process *[^0-9]* on *')
+          )
+      END IS NOT NULL
+        AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+    )
+      THEN 'running'
+    WHEN q.attempts>0 THEN 'retrying'
+    WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
+    ELSE 'queued'
+  END AS state
+FROM quorate_inbox q
+WHERE (name IS NOT NULL OR due>0 OR parked=1)
+  AND parked+0=1
+  AND execution_id IN (substr(?,2))
+  AND definition_id||''=substr(?3,2)
+  AND coalesce(name,'')=''
+  AND NOT CASE
+    WHEN q.slot>=0 AND instr(q.event,',"kind":"start",') BETWEEN 1 AND instr(substr(q.event,2,200),char(123)) THEN true
+    WHEN instr(CAST(q.event AS TEXT),'"start"')>0
+      THEN coalesce(
+        CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
+      )
+    ELSE false
+  END
+  AND NOT coalesce(
+    (
+      SELECT CASE
+        WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
+          THEN q.seq<=CASE
+            WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."history"."withdrawn_up_to"')
+          END
+            AND NOT (
+              q.exhausted_after>0
+                AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                AND CASE
+                  WHEN instr(CAST(w.data AS TEXT),'"last_failure"')>0
+                    THEN CASE
+                      WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."history"."last_failure"')
+                    END IS NOT NULL
+                  ELSE false
+                END
+            )
+      END
+      FROM executions w
+      WHERE w.id=q.execution_id
+    ),
+      false
+  );
+
 -- forget
 DELETE FROM quorate_lost WHERE true;
 
@@ -8787,6 +8965,73 @@ FROM quorate_inbox q
 WHERE due=0 AND parked=0 AND definition_id=substr(?4,2) AND seq>?3
 ORDER BY q.definition_id,q.seq
 LIMIT 995;
+
+-- jobs in a state
+SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS id,
+  CASE
+    WHEN NOT (true) THEN NULL
+    WHEN (false)
+      AND NOT CASE
+        WHEN q.slot>=0 AND instr(q.event,',"kind":"start",') BETWEEN 1 AND instr(substr(q.event,2,200),char(123)) THEN true
+        WHEN instr(CAST(q.event AS TEXT),'"start"')>0
+          THEN coalesce(
+            CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
+          )
+        ELSE false
+      END
+      THEN NULL
+    WHEN NOT coalesce(
+      (
+        SELECT CASE
+          WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
+            THEN q.seq<=CASE
+              WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."history"."withdrawn_up_to"')
+            END
+              AND NOT (
+                q.exhausted_after>0
+                  AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                  AND CASE
+                    WHEN instr(CAST(w.data AS TEXT),'"last_failure"')>0
+                      THEN CASE
+                        WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."history"."last_failure"')
+                      END IS NOT NULL
+                    ELSE false
+                  END
+              )
+        END
+        FROM executions w
+        WHERE w.id=q.execution_id
+      ),
+        false
+    )
+      THEN CASE
+        WHEN q.parked=1 THEN 'parked'
+        WHEN (
+          CASE
+            WHEN instr(q.error,'running since ')>0
+              THEN (
+                SELECT l
+                FROM (SELECT substr(q.error,length(rtrim(q.error,replace(q.error,char(10),'')))+1) AS l)
+                WHERE l GLOB 'running since [0-9][0-9][0-9][0-9]-[0-9][0-9]-[0-9][0-9]T[0-9][0-9]:[0-9][0-9]:[0-9][0-9]Z in process [0-9]* on *'
+                  AND NOT (l GLOB '* on * *' OR l GLOB '* process *[^0-9]* on *')
+              )
+          END IS NOT NULL
+            AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+        )
+          THEN 'running'
+        WHEN q.attempts>0 THEN 'retrying'
+        WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
+        ELSE 'queued'
+      END
+  END AS state
+FROM quorate_inbox q
+WHERE name IS NULL
+  AND (attempts+retry_at+parked>0 OR error<>'')
+  AND definition_id=substr(?4,2)
+  AND seq>?3
+  AND (CASE WHEN parked=1 THEN 4 WHEN instr(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END)=3
+ORDER BY q.definition_id,q.seq
+LIMIT 1000;
 
 -- jobs in a state
 SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS id,
@@ -12419,7 +12664,7 @@ WITH RECURSIVE d(x) AS (
   FROM d
   WHERE d.x IS NOT NULL
 ),
-  s(y) AS (VALUES ('RUNNING'),('SUSPENDED'),('DONE'),('FAILED'),('CANCELLED')),
+  s(y) AS (VALUES ('PENDING'),('RUNNING'),('SUSPENDED'),('DONE'),('FAILED'),('CANCELLED')),
   k(y) AS (SELECT y FROM s UNION ALL SELECT y||'+' FROM s)
 SELECT d.x AS definition,k.y AS list,
   (
@@ -12439,14 +12684,15 @@ SELECT d.x AS definition,k.y AS list,
           ELSE false
         END
         THEN 'job or run'
-      WHEN k.y IN ('RUNNING','RUNNING+')
-        AND NOT CASE
-          WHEN instr(CAST(e.data AS TEXT),'"unstarted_at_version"')>0
-            THEN CASE
-              WHEN json_valid(CAST(e.data AS TEXT)) THEN json_extract(CAST(e.data AS TEXT),'$."history"."unstarted_at_version"')
-            END IS NOT NULL
-          ELSE false
-        END
+      WHEN k.y IN ('PENDING','PENDING+')
+        OR k.y IN ('RUNNING','RUNNING+')
+          AND NOT CASE
+            WHEN instr(CAST(e.data AS TEXT),'"unstarted_at_version"')>0
+              THEN CASE
+                WHEN json_valid(CAST(e.data AS TEXT)) THEN json_extract(CAST(e.data AS TEXT),'$."history"."unstarted_at_version"')
+              END IS NOT NULL
+            ELSE false
+          END
         OR k.y IN ('DONE','DONE+')
           AND NOT CASE
             WHEN instr(CAST(e.data AS TEXT),'"quorate_reusable"')>0

@@ -21,7 +21,7 @@ func TestTheStepOfAGoneWorkerWaits(t *testing.T) {
 		s.start("order", "order/", 1)
 		s.cli("list", `charge \(running\)`)
 		s.cli("steps", `charge +running`)
-		stop() // The journal still has the step as running, as after a kill.
+		stop() // The stored position stays running, as after a kill.
 		time.Sleep(time.Minute)
 
 		s.cli("list", `charge \(waiting for a worker\)`)

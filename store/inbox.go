@@ -174,7 +174,9 @@ func entriesIn(res *engine.Result, parked bool) ([]InboxEntry, error) {
 		e.Error, _ = row[tried[3]].Bytes()
 		e.Parked, e.Replayed = parked, counterOf(row[tried[4]]) > 0
 		e.ExhaustedAfter = counterOf(row[tried[5]])
-		e.ExhaustedBy, _ = row[tried[6]].Bytes()
+		if e.ExhaustedAfter > 0 { // Otherwise the column may hold labels: see [inboxrow.EncodeLabels].
+			e.ExhaustedBy, _ = row[tried[6]].Bytes()
+		}
 		e.MaxAttempts = counterOf(row[tried[7]])
 		e.EarlierErrors, _ = row[tried[8]].Bytes()
 		event, _ := row[sent[5]].Bytes()
@@ -380,7 +382,8 @@ func (s *Store) Replay(ctx context.Context, seqs ...int64) error {
 	// They are due since long ago, so they go before all others of their executions.
 	// They arrive anew, or they would count as late for the time in which they were parked.
 	insert := `INSERT INTO quorate_inbox(definition_id,execution_id,slot,due,replayed,arrived,event,checkpoints,attempts,exhausted_after,exhausted_by,earlier_errors)` +
-		` SELECT definition_id,execution_id,slot,1,1,CAST(? AS BIGINT),event,checkpoints,exhausted_after,exhausted_after,exhausted_by,` + inboxrow.SQLReplayedErrors(s.traits.Dialect)
+		` SELECT definition_id,execution_id,slot,1,1,CAST(? AS BIGINT),event,checkpoints,exhausted_after,exhausted_after,` +
+		`CASE WHEN exhausted_after>0 THEN exhausted_by END,` + inboxrow.SQLReplayedErrors(s.traits.Dialect)
 	now := []engine.Value{engine.Int(clock.Now(s.eng).UnixMilli())}
 	stmts := []engine.Statement{
 		{Name: "replay", SQL: insert + parked + ` ORDER BY seq`, Args: slices.Concat(now, args)},

@@ -220,7 +220,11 @@ func jobRow(row *joblist.Row) []string {
 	if row.IsCancelling() {
 		state += " (cancelling)"
 	}
-	return []string{line(row.ID, idWidth), line(row.Definition, 30), state, attempts, words.Ago(when), inputCell(new(infoOf(row))), errorLine(trouble, 60)}
+	trouble = errorLine(trouble, 60)
+	if labels := pairsOf(row.ParkedLabels); len(labels) > 0 {
+		trouble += " [" + line(strings.Join(labels, " "), 60) + "]"
+	}
+	return []string{line(row.ID, idWidth), line(row.Definition, 30), state, attempts, words.Ago(when), inputCell(new(infoOf(row))), trouble}
 }
 
 // inputCell returns the beginning of a job's input.

@@ -366,6 +366,10 @@ func show(c *call) error {
 	if err != nil {
 		return err
 	}
+	parkedLabels, err := selection.ParkedLabelsOf(c, c.Fleet, in)
+	if err != nil {
+		return err
+	}
 	if c.json {
 		if h.timeline.Omitted > 0 || h.moreChanges {
 			c.note("Earlier events or changes are left out: add -limit all.")
@@ -378,12 +382,13 @@ func show(c *call) error {
 		}
 		return c.print(struct {
 			*fleet.Inspection
-			Waiting  []any
-			Labels   map[string]string `json:",omitempty"`
-			Timeline []timeline.Row    `json:",omitempty"`
-			Changes  []oncall.Change   `json:",omitempty"`
-			Earlier  []fleet.JobInfo   `json:",omitempty"`
-		}{in, entriesJSON(in.Waiting), h.labels, h.timeline.Rows, h.changes, earlier.jobs})
+			Waiting      []any
+			Labels       map[string]string `json:",omitempty"`
+			ParkedLabels map[string]string `json:",omitempty"`
+			Timeline     []timeline.Row    `json:",omitempty"`
+			Changes      []oncall.Change   `json:",omitempty"`
+			Earlier      []fleet.JobInfo   `json:",omitempty"`
+		}{in, entriesJSON(in.Waiting), h.labels, parkedLabels, h.timeline.Rows, h.changes, earlier.jobs})
 	}
 	times, err := selection.TimesOf(c, c.Fleet, in)
 	if err != nil {
@@ -465,6 +470,7 @@ func show(c *call) error {
 	c.showEarlier(id, earlier, mustWaitForLaterJob(in))
 	c.printHistory(id, h)
 	c.printPairs("Labels", h.labels)
+	c.printPairs("Labels of the last attempt", parkedLabels)
 	c.printPairs("Carried values", record.ValuesFor(in.Execution, in.Waiting))
 	if x := in.Execution; x != nil {
 		c.showState(id, x)

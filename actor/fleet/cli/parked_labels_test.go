@@ -4,10 +4,15 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"net/http"
+	"net/http/httptest"
+	"strings"
 	"testing"
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/actor/fleet/monitor"
+	"github.com/quorate/quorate/internal/sql/query"
 	"github.com/quorate/quorate/store"
 )
 
@@ -106,4 +111,66 @@ func TestTheLabelsOfAParkedJobChangeNothingElse(t *testing.T) {
 			t.Errorf("%s: with a label:%s\nwithout:%s", name, seen[true], seen[false])
 		}
 	}
+}
+
+func TestAParkedJobIsFoundByItsLabels(t *testing.T) {
+	inShop(t, func(s *shop) {
+		s.down.Store(true)
+		stop := s.deploy(func(f *fleet.Fleet) {
+			fleet.Job(f, "mail", func(ctx context.Context, _ struct{}) (int, error) {
+				if s.down.Load() {
+					s.must(fleet.Label(ctx, "removed", "soon"))
+					s.must(fleet.Label(ctx, "removed", ""))
+					s.must(fleet.Label(ctx, "customer", "of-"+fleet.Current(ctx).ID[2:]))
+				}
+				return 0, fleet.Permanent(errors.New("no"))
+			})
+		})
+		s.start("mail", "m/", 4)
+		s.cli("jobs -label customer=of-1", `m/1 +mail +parked.* no \[customer=of-1\]`, "!m/0")
+		s.cli("jobs customer=of-1", `m/1 +mail +parked`, "!m/0")
+		s.cli("show m/1", `Labels of the last attempt\s+customer=of-1`, "!removed")
+		s.cli("show -json m/1", `"ParkedLabels"`, "!ExhaustedBy")
+		s.browse("?search=customer%3Dof-1", "m/1 no customer=of-1 parked", "!m/0", "!Nothing matches")
+		s.browse("?id=m/1", "State parked", "Labels of the last attempt customer=of-1")
+
+		s.down.Store(false)
+		s.cli("jobs -label customer=of-0 -retry", ": 1 job")
+		s.cli("jobs -label customer=of-1 -delete", ": 1 job")
+		time.Sleep(5 * time.Second)
+		s.cli("jobs", `m/0 +mail +parked`, "of-2", "!of-0", "!m/1")
+
+		stop()
+		s.cli("jobs -label customer=of-2 -retry", ": 1 job")
+		_, err := s.fleet.Erase(s.Context(), "m/3")
+		s.must(err)
+		rows, err := query.Rows(s.Context(), s.fleet.Store().Sync(), "test", `SELECT seq AS seq FROM quorate_inbox WHERE exhausted_by<>''`)
+		if s.must(err); len(rows) > 0 {
+			t.Errorf("%d events still have labels", len(rows))
+		}
+	})
+}
+
+func TestWithDataHidesTheLabelsOfAParkedJob(t *testing.T) {
+	inShop(t, func(s *shop) {
+		s.deploy(func(f *fleet.Fleet) {
+			fleet.Job(f, "mail", func(ctx context.Context, _ struct{}) (int, error) {
+				s.must(fleet.Label(ctx, "customer", "secret"))
+				return 0, fleet.Permanent(errors.New("no"))
+			})
+		})
+		s.start("mail", "m/", 1)
+		h, err := monitor.New(s.fleet,
+			monitor.WithAccess(func(*http.Request) monitor.Access { return monitor.Read }),
+			monitor.WithData(func(*http.Request, string, string) string { return "" }))
+		s.must(err)
+		defer h.Close()
+		for _, page := range []string{"?view=list", "?id=m/0"} {
+			w := httptest.NewRecorder()
+			h.ServeHTTP(w, httptest.NewRequest("GET", "http://localhost/"+page, nil))
+			if body := w.Body.String(); !strings.Contains(body, "m/0") || strings.Contains(body, "secret") {
+				t.Errorf("%s:\n%s", page, body)
+			}
+		}
+	})
 }

@@ -36,12 +36,16 @@ func (c *call) readHistory(id string) (h history, err error) {
 	return h, err
 }
 
-func (c *call) printPairs(title string, labels map[string]string) {
-	var pairs []string
+// pairsOf returns labels as name=value, in the order of their names.
+func pairsOf(labels map[string]string) (pairs []string) {
 	for _, name := range slices.Sorted(maps.Keys(labels)) {
 		pairs = append(pairs, strings.ReplaceAll(name+"="+labels[name], "\n", " "))
 	}
-	if len(pairs) > 0 {
+	return pairs
+}
+
+func (c *call) printPairs(title string, labels map[string]string) {
+	if pairs := pairsOf(labels); len(pairs) > 0 {
 		fmt.Fprintf(c.out, "\n%s\n  %s\n", title, strings.Join(pairs, "\n  "))
 	}
 }

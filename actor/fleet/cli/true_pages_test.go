@@ -40,40 +40,34 @@ func TestAFailingJobShowsWhenItWasLastTried(t *testing.T) {
 }
 
 func TestAJobThatGivesUpKeepsItsLabels(t *testing.T) {
-	for state, opts := range map[string][]fleet.Option{"failed": {fleet.WithoutParking()}} {
-		inShop(t, func(s *shop) {
-			s.down.Store(true)
-			s.deploy(func(f *fleet.Fleet) {
-				fleet.Job(f, "mail", func(ctx context.Context, _ struct{}) (int, error) {
-					if !s.down.Load() {
-						return 0, nil
-					}
-					s.must(fleet.Label(ctx, "customer", "of-"+fleet.Current(ctx).ID[2:]))
-					return 0, fleet.Permanent(errors.New("no"))
-				}, opts...)
-			})
-			s.start("mail", "m/", 3)
-			s.cli("jobs -label customer=of-1", `m/1 +mail +`+state, "!m/0")
-			s.browse("?search=customer%3Dof-1", "m/1 no "+state, "!m/0", "!Nothing matches")
-			s.browse("?id=m/1", "State "+state, "customer=of-1")
-			s.browse("?view=list", "all 3 ", "running 0 ", state+" 3 ")
-			s.browse("?view=executions&label=customer%3Dof-1", "m/1 mail "+state)
-			s.browse("?view=executions&status=running", "0 executions")
-			s.cli("list -status running", "no such execution")
-
-			s.down.Store(false)
-			s.cli("jobs -label customer=of-0 -retry", ": 1 job")
-			s.cli("jobs -label customer=of-1 -delete", ": 1 job")
-			if state == "parked" {
-				s.cli("discard -execution m/2", ": 1 event")
-			} else {
-				s.cli("delete m/2")
-			}
-			time.Sleep(5 * time.Second)
-			s.cli("list", `m/0 +mail +done`, "!m/1", "!m/2")
-			s.cli("check", `ok +0 +labels`)
+	inShop(t, func(s *shop) {
+		s.down.Store(true)
+		s.deploy(func(f *fleet.Fleet) {
+			fleet.Job(f, "mail", func(ctx context.Context, _ struct{}) (int, error) {
+				if !s.down.Load() {
+					return 0, nil
+				}
+				s.must(fleet.Label(ctx, "customer", "of-"+fleet.Current(ctx).ID[2:]))
+				return 0, fleet.Permanent(errors.New("no"))
+			}, fleet.WithoutParking())
 		})
-	}
+		s.start("mail", "m/", 3)
+		s.cli("jobs -label customer=of-1", `m/1 +mail +failed`, "!m/0")
+		s.browse("?search=customer%3Dof-1", "m/1 no failed", "!m/0", "!Nothing matches")
+		s.browse("?id=m/1", "State failed", "customer=of-1")
+		s.browse("?view=list", "all 3 ", "running 0 ", "failed 3 ")
+		s.browse("?view=executions&label=customer%3Dof-1", "m/1 mail failed")
+		s.browse("?view=executions&status=running", "0 executions")
+		s.cli("list -status running", "no such execution")
+
+		s.down.Store(false)
+		s.cli("jobs -label customer=of-0 -retry", ": 1 job")
+		s.cli("jobs -label customer=of-1 -delete", ": 1 job")
+		s.cli("delete m/2")
+		time.Sleep(5 * time.Second)
+		s.cli("list", `m/0 +mail +done`, "!m/1", "!m/2")
+		s.cli("check", `ok +0 +labels`)
+	})
 }
 
 func TestARunShowsItsChildItsMessageAndItsCancellation(t *testing.T) {

@@ -33,6 +33,11 @@ func (r *request) readJob(v *one) (err error) {
 	}
 	row := rowOf(definition, v.ID, *v.Job)
 	row.FailedAt = v.Times.FailedAt
+	labels, err := selection.ParkedLabelsOf(r.Context(), r.h.fleet, v.Inspection)
+	if err != nil {
+		return err
+	}
+	row.ParkedLabels = r.visible(definition, labels)
 	for i := range v.Waiting {
 		if row.State == jobrows.Running && row.BeganAt.IsZero() {
 			row.NoteAttempt(&v.Waiting[i])

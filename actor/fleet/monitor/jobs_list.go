@@ -116,6 +116,7 @@ func (r *request) listJobs(w http.ResponseWriter) error {
 		if err := stranded.Mark(r.Context(), r.h.fleet.Store().Sync(), &row); err != nil {
 			return err
 		}
+		row.ParkedLabels = r.visible(row.Definition, row.ParkedLabels)
 		l.Items = append(l.Items, jobItem{row})
 	}
 	if q.Search != "" && q.Cursor == "" {

@@ -37,6 +37,8 @@ type JobRow struct {
 	FirstEntry string
 	// Labels are those of the id.
 	Labels []store.Label
+	// ParkedLabels are those of the attempt that has parked a start.
+	ParkedLabels map[string]string
 }
 
 // JobRows is what was read for some keys.
@@ -84,7 +86,7 @@ func (t Jobs) Starts(ctx context.Context, keys []JobKey) (JobRows, error) {
 func (t Jobs) startColumns() string {
 	d := t.dialect()
 	return jobrows.IsOpenStart(d) + ` AS is_open,q.parked AS is_parked,` + labelsOf(d, "q.execution_id") + ` AS labels,q.was_due AS tried,` +
-		inboxrow.SQLEntryColumns
+		inboxrow.SQLLabels + ` AS parked_labels,` + inboxrow.SQLEntryColumns
 }
 
 func (t Jobs) openStartsIn(result engine.Result) (starts []*JobRow, _ error) {
@@ -96,7 +98,7 @@ func (t Jobs) openStartsIn(result engine.Result) (starts []*JobRow, _ error) {
 		if isOpen := row.Int(0) == 1; !isOpen {
 			continue
 		}
-		it := &JobRow{Start: &entries[i], Labels: labelsIn(row.Text(2))}
+		it := &JobRow{Start: &entries[i], Labels: labelsIn(row.Text(2)), ParkedLabels: inboxrow.DecodeLabels(row.Text(4))}
 		it.Start.Parked = row.Int(1) == 1
 		if tried := row.Int(3); tried > 0 {
 			it.TriedAt = time.UnixMilli(tried).UTC()

@@ -37,7 +37,7 @@ func newIDFinder(s *source, window int) *idFinder {
 	f := &idFinder{source: s, window: window}
 	f.sources = []*idSource{f.amongStarts(), f.amongExecutions(), f.amongEarlierJobs()}
 	if labels := s.filter.Labels; len(labels) > 0 {
-		f.sources = []*idSource{{indexes: []tables.IDIndex{s.table.LabelledByID(labels[0])}}}
+		f.sources = []*idSource{{indexes: []tables.IDIndex{s.table.LabelledByID(labels[0])}}, f.amongParked()}
 	}
 	if prefix := s.filter.Prefix; prefix != "" {
 		f.unseen = tables.IDBounds{From: prefix, Below: names.PrefixEnd(prefix)}
@@ -48,17 +48,21 @@ func newIDFinder(s *source, window int) *idFinder {
 	return f
 }
 
-func (f *idFinder) amongStarts() *idSource {
+func (f *idFinder) amongParked() *idSource {
 	from := new(idSource)
-	if !f.filter.wants(jobrows.Scheduled, jobrows.Queued, jobrows.Running, jobrows.Retrying) {
-		if f.filter.wants(jobrows.Parked) {
-			for _, name := range f.catalog.definitions {
-				from.indexes = append(from.indexes, f.table.ParkedByID(name))
-			}
+	if f.filter.wants(jobrows.Parked) {
+		for _, name := range f.catalog.definitions {
+			from.indexes = append(from.indexes, f.table.ParkedByID(name))
 		}
-		return from
 	}
-	from.indexes = []tables.IDIndex{f.table.StartsByID()}
+	return from
+}
+
+func (f *idFinder) amongStarts() *idSource {
+	if !f.filter.wants(jobrows.Scheduled, jobrows.Queued, jobrows.Running, jobrows.Retrying) {
+		return f.amongParked()
+	}
+	from := &idSource{indexes: []tables.IDIndex{f.table.StartsByID()}}
 	for _, name := range f.catalog.definitions {
 		ranges := jobrows.RangesOf(name, f.filter.States...)
 		if f.filter.wants(jobrows.Queued) {

@@ -5,7 +5,8 @@
 // tables by time.
 //
 // Neither inputs nor errors have an index, so a search reads the newest rows up to a bound, and reports how far back it
-// has read. Prefixes of ids and labels do have indexes, so a search finds their older rows too.
+// has read. Prefixes of ids and labels do have indexes, so a search finds their older rows too. The labels
+// of parked jobs have none, so a filter by label also reads the parked jobs.
 //
 // The same rows can be read by id, which finds each job once even while jobs move between the tables: see walk.go.
 package joblist
@@ -56,7 +57,7 @@ type Query struct {
 	Since time.Time
 	// Only, if set, is a final test of each row that the other fields select.
 	Only func(*Row) bool
-	// Labels selects the ids with all of these labels. An id has labels only once a handler has run there.
+	// Labels selects the rows with all of these labels, among those of the id and [Row.ParkedLabels].
 	Labels []store.Label
 	// Error selects the rows whose last error contains it, ignoring case.
 	Error string
@@ -144,6 +145,9 @@ func openSource(ctx context.Context, s *store.Store, q Query) (_ *source, err er
 }
 
 func (s *source) selects(row *Row, labels []store.Label) bool {
+	for name, value := range row.ParkedLabels {
+		labels = append(labels, store.Label{Name: name, Value: value})
+	}
 	isSelected := s.catalog.has(row.Definition) && s.filter.keeps(row, labels)
 	return isSelected && (s.filter.Only == nil || s.filter.Only(row))
 }

@@ -42,6 +42,8 @@ type Row struct {
 	ActiveAt time.Time
 	// FailedAt is when the last attempt of a parked or retrying job has ended, if that is known.
 	FailedAt time.Time
+	// ParkedLabels are those of the attempt that has parked a job. They are not filtered by [Query.Show].
+	ParkedLabels map[string]string
 	// Rank orders the jobs of its id: see [tables.JobRow.Rank].
 	Rank int64
 	// Parent is the execution that has spawned it, or "".
@@ -109,6 +111,7 @@ func (row *Row) describeStart(it *tables.JobRow) {
 	parent, _ := record.ParentIn(&it.Start.Event)
 	row.Rank, row.Parent = it.Rank(), parent.ID
 	row.StartID = it.Start.Event.ID
+	row.ParkedLabels = it.ParkedLabels
 	row.Waiters = record.WaitersIn(&it.Start.Event)
 	row.Prefix = record.PrefixIn(&it.Start.Event)
 	row.RerunOf = record.RerunIn(&it.Start.Event)

@@ -40,6 +40,8 @@ type batch struct {
 	lastStep *effects.Step
 	// failedLabels are those that the failed attempt of a job has set: see labels.go.
 	failedLabels []store.Label
+	// failedSeq is the sequence number of that job's start.
+	failedSeq int64
 
 	// duplicate is the duplicate of a unique job that the commit removes along with the job, or nil: see unique.go.
 	duplicate *store.InboxEntry

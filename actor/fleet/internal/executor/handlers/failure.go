@@ -18,6 +18,7 @@ func (ex *Executor) Classify(e *store.InboxEntry, err error) attempt.Failure {
 		policy = h.Policy
 	}
 	f := fault.Explain(err, policy)
+	f.Labels = ex.labelsToPark(e)
 	originalError := e.ExhaustedBy // the error with which e's own handler used up its attempts, if it has
 	switch {
 	// OnFailure has declined the event, so it is parked with the error of its original handler.

@@ -19,7 +19,9 @@ type Times struct {
 
 // TimesOf reads the times that are stored beside what an inspection has.
 func TimesOf(ctx context.Context, f *fleet.Fleet, in *fleet.Inspection) (t Times, err error) {
-	if t.FailedAt, err = failedAt(ctx, f, in); err != nil || in.Execution == nil {
+	start, err := failingStart(ctx, f, in)
+	t.FailedAt = start.TriedAt
+	if err != nil || in.Execution == nil {
 		return t, err
 	}
 	x := in.Execution
@@ -35,15 +37,25 @@ func TimesOf(ctx context.Context, f *fleet.Fleet, in *fleet.Inspection) (t Times
 	return t, err
 }
 
-func failedAt(ctx context.Context, f *fleet.Fleet, in *fleet.Inspection) (time.Time, error) {
+// ParkedLabelsOf reads the labels of the attempt that has parked the job of an inspection.
+func ParkedLabelsOf(ctx context.Context, f *fleet.Fleet, in *fleet.Inspection) (map[string]string, error) {
+	if in.Job == nil || in.Job.State != fleet.JobParked {
+		return nil, nil
+	}
+	start, err := failingStart(ctx, f, in)
+	return start.ParkedLabels, err
+}
+
+// failingStart reads the row of a parked or retrying job. It is zero for any other.
+func failingStart(ctx context.Context, f *fleet.Fleet, in *fleet.Inspection) (tables.JobRow, error) {
 	isFailing := in.Job != nil && (in.Job.State == fleet.JobParked || in.Job.State == fleet.JobRetrying)
 	start := lifecycle.NextJob(in.Definition.DefinitionID, in.Execution, in.Waiting, time.Now())
 	if !isFailing || start == nil {
-		return time.Time{}, nil
+		return tables.JobRow{}, nil
 	}
 	read, err := tables.Jobs{Store: f.Store().Sync()}.Starts(ctx, []tables.JobKey{{Order: start.Seq}})
 	if err != nil || read.Rows[0] == nil {
-		return time.Time{}, err
+		return tables.JobRow{}, err
 	}
-	return read.Rows[0].TriedAt, nil
+	return *read.Rows[0], nil
 }

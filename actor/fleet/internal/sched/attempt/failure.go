@@ -57,6 +57,8 @@ type Failure struct {
 	HasFallback bool
 	// Reason is stored in the row as ExhaustedBy when the event goes to its fallback.
 	Reason string
+	// Labels are those that the failed attempt of a job has set. They are stored in the row if it is parked.
+	Labels map[string]string
 }
 
 const (
@@ -220,6 +222,14 @@ func (a *Attempt) persist(write func() error) error {
 	return write()
 }
 
+// withLabels returns the row e as it is written: see [inboxrow.EncodeLabels].
+func (f Failure) withLabels(e store.InboxEntry) store.InboxEntry {
+	if e.Parked && e.ExhaustedAfter == 0 {
+		e.ExhaustedBy = inboxrow.EncodeLabels(f.Labels)
+	}
+	return e
+}
+
 // storeFailure writes the failure f to the row of e, which may park or delegate the event. It then reports the failure
 // to operators, and the changed row to the scheduler. If a database request fails, the event is tried again later.
 func (a *Attempt) storeFailure(e *store.InboxEntry, f Failure) {
@@ -238,7 +248,7 @@ func (a *Attempt) storeFailure(e *store.InboxEntry, f Failure) {
 	}
 	// This write replaces any marks in the row, so clearMarks must not write the row again.
 	a.markedRows = slices.DeleteFunc(a.markedRows, func(row *store.InboxEntry) bool { return row.Seq == e.Seq })
-	if err := a.persist(func() error { return a.Host.Defer(next) }); err != nil {
+	if err := a.persist(func() error { return a.Host.Defer(f.withLabels(next)) }); err != nil {
 		a.holdAfterRequestError(err)
 		// The write may have been applied or not, which the next task finds out by reading the row. With this RetryAt,
 		// the scheduler treats the event as tried, so that no ordinary event overtakes it, but waits for no backoff.

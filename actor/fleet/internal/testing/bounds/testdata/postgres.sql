@@ -10164,6 +10164,13 @@ ORDER BY name DESC,execution_id DESC
 LIMIT ?4;
 
 -- ids of jobs
+SELECT execution_id AS id
+FROM quorate_labels CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+WHERE name=ANY(ARRAY[substr(?1,2)]) AND value=substr(?2,2) AND execution_id>=substr(?3,2) AND execution_id<substr(?4,2)
+ORDER BY name DESC,execution_id DESC
+LIMIT ?5;
+
+-- ids of jobs
 SELECT execution_id AS id,definition_id AS definition,ending AS state,finished AS moved
 FROM quorate_history CROSS JOIN generate_series(1,(SELECT 1)) no_sort
 WHERE true AND execution_id>=substr(?1,2)
@@ -12703,31 +12710,6 @@ FROM (
       FROM executions p CROSS JOIN generate_series(1,(SELECT 1)) no_sort
       WHERE p.quorate_list=k.y
         AND p.definition_id=d.x
-        AND p.quorate_moved>0
-        AND p.quorate_moved<?
-        AND (p.quorate_moved<? OR p.commit_token<?)
-      ORDER BY p.quorate_moved,p.id COLLATE "C"
-      LIMIT ?
-    ) e
-  ORDER BY e.quorate_moved,e.id COLLATE "C"
-  LIMIT ?
-) q
-  CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
-ORDER BY e.quorate_moved,e.id COLLATE "C";
-
--- list
-WITH d(x) AS (VALUES (?)),k(y) AS (VALUES (?))
-SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
-  e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token
-FROM (
-  SELECT e.id AS id
-  FROM d
-    CROSS JOIN k
-    CROSS JOIN LATERAL (
-      SELECT p.id,p.quorate_moved
-      FROM executions p CROSS JOIN generate_series(1,(SELECT 1)) no_sort
-      WHERE p.quorate_list=k.y
-        AND p.definition_id=d.x
         AND p.quorate_moved>?
         AND (p.quorate_moved>=? OR p.commit_token BETWEEN ? AND ?)
       ORDER BY p.quorate_moved DESC,p.id COLLATE "C" DESC
@@ -14259,7 +14241,8 @@ WITH w AS (
 INSERT INTO quorate_inbox(
   definition_id,execution_id,slot,due,replayed,arrived,event,checkpoints,attempts,exhausted_after,exhausted_by,earlier_errors
 )
-SELECT definition_id,execution_id,slot,1,1,CAST(? AS BIGINT),event,checkpoints,exhausted_after,exhausted_after,exhausted_by,
+SELECT definition_id,execution_id,slot,1,1,CAST(? AS BIGINT),event,checkpoints,exhausted_after,exhausted_after,
+  CASE WHEN exhausted_after>0 THEN exhausted_by END,
   CASE
     WHEN exhausted_after=0 AND error<>''
       THEN right(coalesce(earlier_errors||chr(10),'')||left(split_part(error,chr(10),1),500),2520)
@@ -14502,7 +14485,8 @@ END AS is_open,
     FROM quorate_labels l
     WHERE l.execution_id=q.execution_id AND l.name NOT LIKE '.%'
   ) AS labels,
-  q.was_due AS tried,seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,event AS event,
+  q.was_due AS tried,CASE WHEN q.parked=1 AND q.exhausted_after=0 THEN q.exhausted_by END AS parked_labels,seq AS seq,
+  definition_id AS definition,execution_id AS id,due AS due,name AS name,event AS event,
   CASE WHEN slot<0 THEN arrived END AS arrived,exhausted_after AS exhausted_after,exhausted_by AS exhausted_by,
   attempts AS attempts,crashes AS crashes,replayed AS replayed,retry_at AS retry_at,error AS error,max_attempts AS max_attempts,
   earlier_errors AS earlier_errors,was_due AS was_due
@@ -14611,7 +14595,8 @@ END AS is_open,
     FROM quorate_labels l
     WHERE l.execution_id=q.execution_id AND l.name NOT LIKE '.%'
   ) AS labels,
-  q.was_due AS tried,seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,event AS event,
+  q.was_due AS tried,CASE WHEN q.parked=1 AND q.exhausted_after=0 THEN q.exhausted_by END AS parked_labels,seq AS seq,
+  definition_id AS definition,execution_id AS id,due AS due,name AS name,event AS event,
   CASE WHEN slot<0 THEN arrived END AS arrived,exhausted_after AS exhausted_after,exhausted_by AS exhausted_by,
   attempts AS attempts,crashes AS crashes,replayed AS replayed,retry_at AS retry_at,error AS error,max_attempts AS max_attempts,
   earlier_errors AS earlier_errors,was_due AS was_due
@@ -14720,7 +14705,8 @@ END AS is_open,
     FROM quorate_labels l
     WHERE l.execution_id=q.execution_id AND l.name NOT LIKE '.%'
   ) AS labels,
-  q.was_due AS tried,seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,event AS event,
+  q.was_due AS tried,CASE WHEN q.parked=1 AND q.exhausted_after=0 THEN q.exhausted_by END AS parked_labels,seq AS seq,
+  definition_id AS definition,execution_id AS id,due AS due,name AS name,event AS event,
   CASE WHEN slot<0 THEN arrived END AS arrived,exhausted_after AS exhausted_after,exhausted_by AS exhausted_by,
   attempts AS attempts,crashes AS crashes,replayed AS replayed,retry_at AS retry_at,error AS error,max_attempts AS max_attempts,
   earlier_errors AS earlier_errors,was_due AS was_due

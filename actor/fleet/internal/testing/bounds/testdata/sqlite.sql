@@ -8061,6 +8061,13 @@ ORDER BY name DESC,execution_id DESC
 LIMIT ?4;
 
 -- ids of jobs
+SELECT execution_id AS id
+FROM quorate_labels
+WHERE name=substr(?1,2) AND value=substr(?2,2) AND execution_id>=substr(?3,2) AND execution_id<substr(?4,2)
+ORDER BY name DESC,execution_id DESC
+LIMIT ?5;
+
+-- ids of jobs
 SELECT execution_id AS id,definition_id AS definition,ending AS state,finished AS moved
 FROM quorate_history
 WHERE true AND execution_id>=substr(?1,2)
@@ -10547,32 +10554,6 @@ FROM (
     FROM executions p
     WHERE p.definition_id=d.x
       AND p.quorate_list=k.y
-      AND p.quorate_moved>0
-      AND p.quorate_moved<?
-      AND (p.quorate_moved<? OR p.commit_token<?)
-      AND p.id<x''
-    ORDER BY p.quorate_moved,p.id
-    LIMIT ?
-  )
-  ORDER BY e.quorate_moved,e.id
-  LIMIT ?
-) q
-  CROSS JOIN executions e
-WHERE e.id=q.id
-ORDER BY e.quorate_moved,e.id;
-
--- list
-WITH d(x) AS (VALUES (?)),k(y) AS (VALUES (?))
-SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
-  e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token
-FROM (
-  SELECT e.id AS id
-  FROM d CROSS JOIN k CROSS JOIN executions e
-  WHERE e.id IN (
-    SELECT p.id
-    FROM executions p
-    WHERE p.definition_id=d.x
-      AND p.quorate_list=k.y
       AND p.quorate_moved>?
       AND (p.quorate_moved>=? OR p.commit_token BETWEEN ? AND ?)
       AND p.id<x''
@@ -11974,7 +11955,8 @@ DELETE FROM quorate_inbox WHERE parked+0=1 AND seq IN (?);
 INSERT INTO quorate_inbox(
   definition_id,execution_id,slot,due,replayed,arrived,event,checkpoints,attempts,exhausted_after,exhausted_by,earlier_errors
 )
-SELECT definition_id,execution_id,slot,1,1,CAST(? AS BIGINT),event,checkpoints,exhausted_after,exhausted_after,exhausted_by,
+SELECT definition_id,execution_id,slot,1,1,CAST(? AS BIGINT),event,checkpoints,exhausted_after,exhausted_after,
+  CASE WHEN exhausted_after>0 THEN exhausted_by END,
   CASE
     WHEN exhausted_after=0 AND error<>''
       THEN substr(coalesce(earlier_errors||char(10),'')||substr(error,1,min(500,instr(error||char(10),char(10))-1)),-2520)
@@ -12180,7 +12162,8 @@ END AS is_open,
     FROM quorate_labels l
     WHERE l.execution_id=q.execution_id AND l.name NOT LIKE '.%'
   ) AS labels,
-  q.was_due AS tried,seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,event AS event,
+  q.was_due AS tried,CASE WHEN q.parked=1 AND q.exhausted_after=0 THEN q.exhausted_by END AS parked_labels,seq AS seq,
+  definition_id AS definition,execution_id AS id,due AS due,name AS name,event AS event,
   CASE WHEN slot<0 THEN arrived END AS arrived,exhausted_after AS exhausted_after,exhausted_by AS exhausted_by,
   attempts AS attempts,crashes AS crashes,replayed AS replayed,retry_at AS retry_at,error AS error,max_attempts AS max_attempts,
   earlier_errors AS earlier_errors,was_due AS was_due
@@ -12296,7 +12279,8 @@ END AS is_open,
     FROM quorate_labels l
     WHERE l.execution_id=q.execution_id AND l.name NOT LIKE '.%'
   ) AS labels,
-  q.was_due AS tried,seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,event AS event,
+  q.was_due AS tried,CASE WHEN q.parked=1 AND q.exhausted_after=0 THEN q.exhausted_by END AS parked_labels,seq AS seq,
+  definition_id AS definition,execution_id AS id,due AS due,name AS name,event AS event,
   CASE WHEN slot<0 THEN arrived END AS arrived,exhausted_after AS exhausted_after,exhausted_by AS exhausted_by,
   attempts AS attempts,crashes AS crashes,replayed AS replayed,retry_at AS retry_at,error AS error,max_attempts AS max_attempts,
   earlier_errors AS earlier_errors,was_due AS was_due
@@ -12412,7 +12396,8 @@ END AS is_open,
     FROM quorate_labels l
     WHERE l.execution_id=q.execution_id AND l.name NOT LIKE '.%'
   ) AS labels,
-  q.was_due AS tried,seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,event AS event,
+  q.was_due AS tried,CASE WHEN q.parked=1 AND q.exhausted_after=0 THEN q.exhausted_by END AS parked_labels,seq AS seq,
+  definition_id AS definition,execution_id AS id,due AS due,name AS name,event AS event,
   CASE WHEN slot<0 THEN arrived END AS arrived,exhausted_after AS exhausted_after,exhausted_by AS exhausted_by,
   attempts AS attempts,crashes AS crashes,replayed AS replayed,retry_at AS retry_at,error AS error,max_attempts AS max_attempts,
   earlier_errors AS earlier_errors,was_due AS was_due

@@ -29,7 +29,8 @@ func FirstEventsAt(ctx context.Context, s query.Store, definition string, ids []
 		}
 		for _, state := range OfFirstEvents {
 			for _, row := range rows {
-				if id := row.Text(0); State(row.Text(1)) == state {
+				id := row.Text(0)
+				if State(row.Text(1)) == state {
 					states[id] = append(states[id], state)
 				}
 			}

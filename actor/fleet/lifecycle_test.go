@@ -122,6 +122,12 @@ func TestLifecycle(t *testing.T) {
 				_, err = operator.Send(ctx, "order", id, op, nil).Await(ctx)
 			case "replay":
 				err = operator.Replay(ctx, seqs[id]...)
+				if id == "finished/replay" {
+					if !errors.Is(err, store.ErrConflict) {
+						t.Errorf("%s: got %v, want a refusal", id, err)
+					}
+					return nil
+				}
 			case "discard":
 				err = operator.Discard(ctx, seqs[id]...)
 			case "inspect":

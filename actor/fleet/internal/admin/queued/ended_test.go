@@ -81,7 +81,9 @@ func TestRetentionKeepsParkedFirstEventCancelled(t *testing.T) {
 				wantList(t, f, store.ListQuery{Status: anyStatus}, "1 cancelled")
 				parked, err := f.Parked(ctx, 0, 0)
 				must(t, err)
-				must(t, f.Replay(ctx, parked[0].Seq))
+				if err := f.Replay(ctx, parked[0].Seq); !errors.Is(err, store.ErrConflict) {
+					t.Errorf("the retry of a cancelled execution's event: got %v, want a refusal", err)
+				}
 				if untilNone(t, f, "quorate_inbox WHERE parked=0"); calls.Load() != 1 {
 					t.Fatalf("the handler was called %d times", calls.Load())
 				}

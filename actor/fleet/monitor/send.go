@@ -4,7 +4,6 @@ import (
 	"net/http"
 	"strings"
 
-	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/actor/fleet/internal/ops/oncall"
 	"github.com/quorate/quorate/actor/fleet/internal/ops/selection"
@@ -43,7 +42,7 @@ func (r *request) receivers(d *deed) (*target, error) {
 		if err != nil {
 			return nil, err
 		}
-		targets, err := q.Targets(r.Context(), f, fleet.ActionCancel, mostAtOnce) // those that have not ended
+		targets, err := q.Receivers(r.Context(), f, mostAtOnce)
 		if err != nil {
 			return nil, err
 		}

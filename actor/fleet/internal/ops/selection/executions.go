@@ -40,6 +40,7 @@ type Executions struct {
 
 	ownError      bool // it does not look at the errors that others quote
 	impliedStatus bool // nobody has named the statuses
+	keepsRecords  bool // also those that no worker handles at the moment
 }
 
 // Containing narrows q to errors that have part in them, ignoring case; "" changes nothing. No index

@@ -29,8 +29,8 @@ func refusalOfRecord(ctx context.Context, f *fleet.Fleet, a fleet.Action, x *sto
 }
 
 // withoutRecords leaves out the typed records that an action would refuse.
-func withoutRecords(ctx context.Context, f *fleet.Fleet, a fleet.Action, list []store.Summary) (kept []store.Summary, _ error) {
-	if needsWorker[a] == "" {
+func (q Executions) withoutRecords(ctx context.Context, f *fleet.Fleet, a fleet.Action, list []store.Summary) (kept []store.Summary, _ error) {
+	if q.keepsRecords || needsWorker[a] == "" {
 		return list, nil
 	}
 	refuses := make(map[string]bool) // whether the records of a definition are refused

@@ -43,6 +43,13 @@ func (q Executions) Targets(ctx context.Context, f *fleet.Fleet, a fleet.Action,
 	return q.targetsBeside(ctx, f, a, limit, nil)
 }
 
+// Receivers returns up to limit of those that q selects and that have not ended. An event waits for its worker, so these
+// include typed records: their handlers may only be stopped, or not deployed yet.
+func (q Executions) Receivers(ctx context.Context, f *fleet.Fleet, limit int) (*Targets, error) {
+	q.keepsRecords = true
+	return q.Targets(ctx, f, fleet.ActionCancel, limit)
+}
+
 // targetsBeside leaves out the ids that are taken.
 func (q Executions) targetsBeside(ctx context.Context, f *fleet.Fleet, a fleet.Action, limit int, taken map[string]int) (*Targets, error) {
 	t := &Targets{Troubles: make(Texts), examples: make(map[string]string)}
@@ -60,7 +67,7 @@ func (q Executions) targetsBeside(ctx context.Context, f *fleet.Fleet, a fleet.A
 			return err
 		}
 		t.Spared += len(list) - len(kept)
-		served, err := withoutRecords(ctx, f, a, kept)
+		served, err := q.withoutRecords(ctx, f, a, kept)
 		if err != nil {
 			return err
 		}

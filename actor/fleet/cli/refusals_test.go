@@ -7,6 +7,7 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/quorate/quorate/actor"
 	"github.com/quorate/quorate/actor/fleet"
@@ -66,4 +67,46 @@ func TestCommandsSayWhatTheyRefuseAndWhatElseTheyReach(t *testing.T) {
 			t.Errorf("quorate %s prints %q, want %q in it", c.line, got, c.want)
 		}
 	}
+}
+
+// saveAsHandler stores an execution with its time of creation, as a handler does. Without that time, it is a typed record.
+func (o operator) saveAsHandler(definition, id string, status store.Status) {
+	o.Helper()
+	x := store.NewExecution(definition)
+	x.ID, x.Status, x.CreatedAt = id, status, time.Now()
+	if _, err := o.store.Save(o.Context(), x); err != nil {
+		o.Fatal(err)
+	}
+}
+
+func TestRecordsWithHandlersAreReachedWhileTheWorkersAreStopped(t *testing.T) {
+	db := filepath.Join(t.TempDir(), "fleet.db")
+	f, err := fleet.Open(t.Context(), sqlite.File(db, sqlite.WithDurability(sqlite.Normal)), fleet.WithLogger(slog.New(slog.DiscardHandler)))
+	harness.Must(t, err)
+	note := fleet.OnCall(fleet.Define[order](f, "invoice"), "note", func(context.Context, *fleet.Step[order], struct{}) (bool, error) { return true, nil })
+	for _, id := range []string{"named", "filtered/1", "held", "noted/1"} {
+		_, err := actor.RecordsOf[order](f.Store(), "invoice").Upsert(t.Context(), id, func(*order, *store.Commit) error { return nil }).Await(t.Context())
+		harness.Must(t, err)
+	}
+	harness.SendJob(t, note, "named", struct{}{})
+	stop := harness.Run(t, f)
+	harness.Until(t, "the event is handled", func() bool { return harness.Count(t, f, "quorate_inbox") == 0 })
+	stop()
+	defer func() { harness.Must(t, f.Close(t.Context())) }()
+
+	for line, want := range map[string]string{
+		"cancel -yes named":                                 "named",
+		"cancel -yes -prefix filtered/":                     "1 execution",
+		"suspend -yes held":                                 "Suspended: held",
+		"send -yes -definition invoice -prefix noted/ note": "Sent note: 1 execution",
+	} {
+		if got := do(t, db, "", 0, strings.Fields(line)...); !strings.Contains(got, want) {
+			t.Errorf("quorate %s prints %q, want %q in it", line, got, want)
+		}
+	}
+	defer harness.Run(t, f)()
+	harness.Until(t, "both records are cancelled", func() bool {
+		n, err := f.Count(t.Context(), store.ListQuery{Status: []store.Status{store.StatusCancelled}})
+		return err == nil && n.N == 2
+	})
 }

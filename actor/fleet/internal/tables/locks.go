@@ -57,6 +57,15 @@ func (t Locks) HasLockedExecutions(ctx context.Context) (bool, error) {
 	return len(rows) > 0, err
 }
 
+// HasHadWorkers reports whether a process has ever owned a slot of a definition. A slot's row outlasts its lease, since it
+// keeps the fence.
+func (t Locks) HasHadWorkers(ctx context.Context, definition string) (bool, error) {
+	slots := "~" + record.SlotsOf(definition)
+	rows, err := rowsIfCreated(ctx, t.Store, "quorate_locks",
+		`SELECT name FROM quorate_locks WHERE name>=? AND name<? LIMIT 1`, engine.Text(slots+"/"), engine.Text(slots+"0"))
+	return len(rows) > 0, err
+}
+
 // PermitFences returns the fences of the live locks that cover permits, by name.
 func (t Locks) PermitFences(ctx context.Context) (map[string]int64, error) {
 	rows, err := query.Rows(ctx, t.Store, onCall,

@@ -11,6 +11,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/actor/fleet/internal/report/overtime"
 	"github.com/quorate/quorate/actor/fleet/internal/rules/lifecycle"
+	"github.com/quorate/quorate/actor/fleet/internal/tables"
 	"github.com/quorate/quorate/internal/sql/facts"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
@@ -182,6 +183,11 @@ func (o Operator) RefuseRecord(ctx context.Context, x *store.Execution, done str
 	}
 	rules := o.Rules(x.DefinitionID)
 	isServed := rules != nil || d.HasWorkers || d.IsPaused
+	if !isServed { // The workers may only be stopped, and then get the request when they return.
+		if isServed, err = (tables.Locks{Store: o.Store.Sync()}).HasHadWorkers(ctx, x.DefinitionID); err != nil {
+			return nil, err
+		}
+	}
 	sharesRecords := !d.IsJob && (rules == nil || !rules.Workflow)
 	if isServed && sharesRecords {
 		return nil, nil

@@ -49,7 +49,7 @@ func TestErasureLeavesNoAddressInTheAuditLog(t *testing.T) {
 	operateEverywhere(t, func(o operator) {
 		o.fail("order", "c/alice", "no mailbox for alice")
 		o.fail("order", "d/bob", "declined")
-		o.save("order", "c/open", store.StatusRunning, "")
+		o.saveAsHandler("order", "c/open", store.StatusRunning)
 		o.sql(`INSERT INTO quorate_labels(execution_id,name,value) VALUES('c/open','mail','alice@example.com')`)
 		o.expect(0, "1 execution", "cancel", "-yes", "-label", "mail=alice@example.com")
 		o.expect(0, "1 event", "discard", "-yes", "-contains", "alice")

@@ -23,35 +23,35 @@ import (
 const parkedSeq, retryingSeq = 1, 2
 
 var operations = map[string]operation{
-	"retry a parked job":     onJobs("retry", "parked", "parked"),
+	"retry a parked job":     onJobs("retry", "parked/", "parked"),
 	"retry a job in backoff": onJobs("retry", "retrying", "retrying"),
 	"retry a failed job":     onJobs("retry", "failed", "failed"),
 	"retry a failed run":     onJobs("retry", "run", "failed"),
-	"run a scheduled job":    onJobs("retry", "scheduled", "scheduled"),
-	"cancel a parked job":    onJobs("cancel", "parked", "parked"),
-	"cancel a scheduled job": onJobs("cancel", "scheduled", "scheduled"),
-	"cancel a run":           onJobs("cancel", "sleeper", "running"),
-	"delete a parked job":    onJobs("delete", "parked", "parked"),
-	"delete a done job":      onJobs("delete", "done", "done"),
-	"rerun a job":            onJobs("rerun", "done", "done"),
+	"run a scheduled job":    onJobs("retry", "scheduled/", "scheduled"),
+	"cancel a parked job":    onJobs("cancel", "parked/", "parked"),
+	"cancel a scheduled job": onJobs("cancel", "scheduled/", "scheduled"),
+	"cancel a run":           onJobs("cancel", "sleeper/", "running"),
+	"delete a parked job":    onJobs("delete", "parked/", "parked"),
+	"delete a done job":      onJobs("delete", "done/", "done"),
+	"rerun a job":            onJobs("rerun", "done/", "done"),
 
-	"cancel":        onExecution(fleet.ActionCancel, "open"),
+	"cancel":        onExecution(fleet.ActionCancel, "open/1"),
 	"cancel queued": onExecution(fleet.ActionCancel, "retrying"),
-	"terminate":     onExecution(fleet.ActionTerminate, "open"),
-	"suspend":       onExecution(fleet.ActionSuspend, "open"),
+	"terminate":     onExecution(fleet.ActionTerminate, "open/1"),
+	"suspend":       onExecution(fleet.ActionSuspend, "open/1"),
 	"resume":        onExecution(fleet.ActionResume, "held"),
-	"mend":          onExecution(fleet.ActionMend, "parked"),
+	"mend":          onExecution(fleet.ActionMend, "parked/1"),
 	"retry-step":    {call: doTo("run", fleet.ActionRetryStep, false), command: "retry-step -yes run"},
 	"restart":       onExecution(fleet.ActionRestart, "run"),
-	"delete":        onExecution(fleet.ActionDelete, "done"),
-	"delete queued": {doTo("parked", fleet.ActionDelete, false), "delete -yes parked", "do=delete&sure=queued&id=parked"},
-	"terminate all": {doTo("open", fleet.ActionTerminate, true), "terminate -yes -raw -prefix open", "do=terminate&sure=yes&prefix=open"},
+	"delete":        onExecution(fleet.ActionDelete, "done/1"),
+	"delete queued": {doTo("parked/1", fleet.ActionDelete, false), "delete -yes parked/1", "do=delete&sure=queued&id=parked/1"},
+	"terminate all": {doTo("open/1", fleet.ActionTerminate, true), "terminate -yes -prefix open/", "do=terminate&sure=yes&prefix=open/"},
 	"mend all":      {doTo("run", fleet.ActionMend, true), "mend -yes -prefix run", "do=mend&sure=yes&prefix=run"},
 	"replay":        onEvent("replay", parkedSeq),
 	"discard":       onEvent("discard", retryingSeq),
 
 	"Terminate": {call: once(func(ctx context.Context, f *fleet.Fleet) error { return f.Terminate(ctx, "retrying") })},
-	"Suspend":   {call: once(func(ctx context.Context, f *fleet.Fleet) error { return f.Suspend(ctx, "open") })},
+	"Suspend":   {call: once(func(ctx context.Context, f *fleet.Fleet) error { return f.Suspend(ctx, "open/1") })},
 	"Resume":    {call: once(func(ctx context.Context, f *fleet.Fleet) error { return f.Resume(ctx, "held") })},
 	"pause": {
 		once(func(ctx context.Context, f *fleet.Fleet) error { return f.Pause(ctx, "mail") }),
@@ -79,13 +79,14 @@ var operations = map[string]operation{
 		command: "erase -yes -raw -prefix open",
 	},
 	"run-now":     {command: "run-now report", form: "do=run-now&sure=yes&definition=report"},
-	"send":        {command: "send -yes door open knock", form: "do=send&sure=yes&id=open&kind=knock"},
+	"send":        {command: "send -yes door open/1 knock", form: "do=send&sure=yes&id=open/1&kind=knock"},
 	"send to all": {command: "send -yes -definition door -prefix open knock"},
 	"enqueue":     {command: "enqueue mail {}"},
 	"purge":       {command: "purge -yes -finished 1s -raw -prefix done"},
 }
 
-// setScene leaves a subject for each of the operations, and no worker.
+// setScene leaves a subject for each of the operations, and no worker. Ids that the web UI ends or deletes by prefix
+// have a separator, since it takes no other prefix.
 func setScene(t *testing.T, eng engine.Engine) *fleet.Fleet {
 	f, ctx := harness.Open(t, eng), t.Context()
 	work := func(_ context.Context, fate string) error {
@@ -101,14 +102,14 @@ func setScene(t *testing.T, eng engine.Engine) *fleet.Fleet {
 	})
 	fleet.On(fleet.Define[int](f, "door"), "knock", func(context.Context, *fleet.Step[int], struct{}) error { return nil })
 	fleet.Periodic(f, "report", "0 12 * * *", func(context.Context, time.Time) error { return nil })
-	harness.SendJob(t, mail, "parked", "fail")
+	harness.SendJob(t, mail, "parked/1", "fail")
 	harness.SendJob(t, mail, "retrying", "retry")
-	harness.SendJob(t, mail, "done", "")
-	harness.Send(t, ctx, mail, "scheduled", "", fleet.At(time.Now().Add(time.Hour)))
+	harness.SendJob(t, mail, "done/1", "")
+	harness.Send(t, ctx, mail, "scheduled/1", "", fleet.At(time.Now().Add(time.Hour)))
 	harness.SendJob(t, hook, "failed", "fail")
 	harness.SendJob(t, order, "run", "fail")
-	harness.SendJob(t, order, "sleeper", "sleep")
-	for _, id := range []string{"open", "held"} {
+	harness.SendJob(t, order, "sleeper/1", "sleep")
+	for _, id := range []string{"open/1", "held"} {
 		_, err := f.Send(ctx, "door", id, "knock", nil).Await(ctx)
 		harness.Must(t, err)
 	}

@@ -118,7 +118,7 @@ func TestRestartAtARate(t *testing.T) {
 		s.browse("do=restart&id=other/1", `Restart order other/1\?`, "new idempotency keys", "!Rate")
 		question := s.browse("do=restart&status=failed", `Restart 21 executions\?`, "new idempotency keys", "Rate")
 		s.submit(question, "rate=0", "not a rate")
-		s.submit(question, "rate=30/m", "Restart 21 executions at 30/m: . changed so far. Stop")
+		s.submit(question, "rate=30/m", "Restart 21 executions at 30/m: . changed so far. Selected by status failed . Stop")
 		s.submit(question, "rate=30/m", "Another long change is under way")
 		time.Sleep(19 * time.Second)
 		running := s.browse("?", "10 changed so far")

@@ -189,8 +189,8 @@ func TestPastedSuggestions(t *testing.T) {
 		o.expect(exitUnconfirmed, "Mend 2 executions?", o.paste(o.expect(0, "", "parked", "-by", "error", "-definition", definition))...)
 	}
 	o.expect(exitUnconfirmed, "Replay 1 event?", o.paste(o.expect(0, "", "parked", "-by", "error", "-execution", "p-d0a"))...)
-	o.save("t", "-Nx3", store.StatusSuspended, "")
-	o.save("t", "-Nx4", store.StatusRunning, "")
+	o.saveAsHandler("t", "-Nx3", store.StatusSuspended)
+	o.saveAsHandler("t", "-Nx4", store.StatusRunning)
 	o.expect(0, "Resumed: -Nx3", o.paste(o.expect(0, "", "-db", o.db, "show", "--", "-Nx3"))...)
 	o.objects(1, "-Nx3 -Nx4", "suspend", "--", "-Nx3", "-Nx4")
 }

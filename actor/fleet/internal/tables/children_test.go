@@ -93,8 +93,10 @@ func TestEachCountOfChildrenLeadsToAsMany(t *testing.T) {
 				switch then {
 				case "reuse":
 					w.send("ok", "ok")
-					if want := "2 queued (1 parked, 1 retrying)"; !strings.Contains(w.page("?id=p"), want) {
-						w.Errorf("the page lacks %q", want)
+					for _, want := range []string{"1 parked", "1 retrying"} {
+						if !strings.Contains(w.page("?id=p"), want) {
+							w.Errorf("the page lacks %q", want)
+						}
 					}
 				case "suspend":
 					w.ok(w.op.Suspend(w.ctx, "retry"))

@@ -104,8 +104,11 @@ func TestAJobOfADeadProcessStopsBeingRunning(t *testing.T) {
 		note := "running since 2000-01-01T00:00:00Z in process 7 on gone,until=2000-01-01T00:01:00Z"
 		_, err := eng.Exec(t.Context(), []engine.Statement{{SQL: "UPDATE quorate_inbox SET error=?", Args: []engine.Value{engine.Text(note)}}})
 		must(t, err)
-		awaitState(t, f, "resize", "photo", fleet.JobRunning)
+		began := time.Now()
 		awaitState(t, f, "resize", "photo", fleet.JobQueued)
+		if waited := time.Since(began); waited > time.Second {
+			t.Errorf("the job of a process without a lease was running for %v", waited)
+		}
 	})
 }
 

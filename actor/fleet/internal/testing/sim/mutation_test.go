@@ -56,7 +56,7 @@ var faults = []fault{
 	{"waste: what was put off stays with a full machine", "sched/shared_queue_offers.go", `return e.Name != "" &&`, `return e.Attempts == 0 && !e.RetryAt.IsZero() || e.Name != "" &&`},
 	{"waste: a large machine offers no retries", "sched/steal.go", "if hasRoom &&", "if hasRoom && m.events.Head().NotBefore <= m.events.Head().Since &&"},
 	{"crashes are not counted", "sched/attempt/marks.go", "row.Crashes += weight", "_ = weight"},
-	{"a fallback is never given up", "sched/attempt/failure.go", " && e.ExhaustedAfter == 0", ""},
+	{"a fallback is never given up", "sched/attempt/failure.go", "f.HasFallback && e.ExhaustedAfter == 0", "f.HasFallback"},
 	{"a refused statement fails the first event of its commit", "sched/attempt/attempt.go", "case len(events) > 1:", "case false:"},
 	{"an outage during a checkpoint costs an attempt", "sched/attempt/failure.go", "if f.Kind == Unreachable {", "if false {"},
 	{"a tick is parked although the next one is not stored", "sched/attempt/failure.go", "BeforePark(e, f); err != nil {", "BeforePark(e, f); false {"},

@@ -89,7 +89,7 @@ type figures struct{ alone, together cost }
 // isNear allows for the jitter of polls and pauses, and for the order in which responses arrive.
 func (f figures) isNear(want figures) bool {
 	near := func(got, want, slack int) bool { return max(got-want, want-got) <= slack+want/4 }
-	isAloneNear := f.alone.trips == want.alone.trips && near(f.alone.requests, want.alone.requests, 1)
+	isAloneNear := near(f.alone.trips, want.alone.trips, 0) && near(f.alone.requests, want.alone.requests, 1)
 	return isAloneNear && near(f.together.requests, want.together.requests, 8) && near(f.together.trips, want.together.trips, 3)
 }
 

@@ -80,6 +80,9 @@ func dated(stmts []engine.Statement) []engine.Statement {
 	now := time.Now()
 	stmts = slices.Clone(stmts)
 	for i := range stmts {
+		if stmts[i].Name == "clock" { // Seen from the bubble, the server's own clock would stand still.
+			stmts[i].SQL, stmts[i].Args = "SELECT ? AS now", []engine.Value{engine.Int(now.UnixMilli())}
+		}
 		stmts[i].Args = slices.Clone(stmts[i].Args)
 		for n, v := range stmts[i].Args {
 			stmts[i].Args[n] = v.At(now)

@@ -52,13 +52,19 @@ func TestRealClusterRoundTrip(t *testing.T) {
 	res, err := e.Exec(ctx, []engine.Statement{
 		{SQL: `INSERT INTO t (id, n, r, b) VALUES (?, ?, ?, ?)`, Args: []engine.Value{engine.Text("a\"\x01<é>😀"), engine.Int(9223372036854775807), engine.Float(1), engine.Blob("\x00\xff")}},
 		{SQL: `UPDATE t SET n = 0 WHERE id = ?`, Args: []engine.Value{engine.Text("none")}},
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	// Before rqlite 9.4.2, a statement with RETURNING has to be alone.
+	returned, err := e.Exec(ctx, []engine.Statement{
 		{SQL: `INSERT INTO t (id, n, r) VALUES (?, ?, ?) RETURNING id, n`, Args: []engine.Value{engine.Text("b"), engine.Int(-9007199254740993), engine.Null()}, Returning: true},
 	})
 	if err != nil {
 		t.Fatal(err)
 	}
-	if res[0].RowsAffected != 1 || res[1].RowsAffected != 0 || res[2].Len() != 1 {
-		t.Errorf("results: %+v", res)
+	if res[0].RowsAffected != 1 || res[1].RowsAffected != 0 || returned[0].Len() != 1 {
+		t.Errorf("results: %+v and %+v", res, returned)
 	}
 	for _, level := range []engine.Consistency{engine.Linearizable, engine.Weak} {
 		rows, err := e.Query(ctx, level, []engine.Statement{{SQL: `SELECT id, n, r, b FROM t ORDER BY id`}, {SQL: `SELECT 1 WHERE 0`}})

@@ -173,7 +173,11 @@ func (s *server) forSession(pooled bool) *pgconn.Config {
 
 // lockLimit returns how long Exec waits for a lock: about 200 ms. It varies at random, so that one of two deadlocked
 // transactions gives up first.
-func lockLimit() time.Duration { return time.Duration(150+rand.IntN(100)) * time.Millisecond }
+func lockLimit() time.Duration {
+	return maxLockLimit - time.Duration(1+rand.IntN(100))*time.Millisecond
+}
+
+const maxLockLimit = 250 * time.Millisecond
 
 // lockTimeout is lockLimit as the value of a setting.
 func lockTimeout() string { return millis(lockLimit()) }

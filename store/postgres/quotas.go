@@ -19,7 +19,7 @@ import (
 //	state           may wait                                           share of the pool
 //	First           briefly; less if a request was just held up        all
 //	Suspect         not at all                                         an eighth
-//	Locked          200 ms if Slow's quota has room, otherwise 10 ms   Slow's, or one connection for polling
+//	Locked          200 ms if there is room and time, otherwise 10 ms  Slow's, or one connection for polling
 //	Slow            as long as the server allows                       a quarter
 //	Unbatched       like First                                         a quarter, and at most 4 connections
 //	OwnTransaction  like First                                         half
@@ -106,7 +106,7 @@ func (e *Engine) admit(ctx context.Context, s heldup.Stage) (*quota, allowance, 
 	case heldup.Locked:
 		// Waiting on the server keeps the write's place in the row's lock queue. Polling might never find a busy row
 		// free.
-		if q.long.tryEnter() {
+		if hasTimeToWait(ctx) && q.long.tryEnter() {
 			return &q.long, allowance{}, nil
 		}
 		in, a = &q.polling, polling
@@ -115,6 +115,13 @@ func (e *Engine) admit(ctx context.Context, s heldup.Stage) (*quota, allowance, 
 		return nil, a, f
 	}
 	return in, a, nil
+}
+
+// hasTimeToWait reports whether a wait for a lock would time out on the server before ctx ends. A statement may wait
+// twice: for its place in the row's queue, and then for the row.
+func hasTimeToWait(ctx context.Context) bool {
+	deadline, isLimited := ctx.Deadline()
+	return !isLimited || time.Until(deadline) > 2*maxLockLimit
 }
 
 // enterInOrder enters a quota in order of arrival. A timeout matches ErrUnavailable, because the request may succeed

@@ -76,3 +76,17 @@ func TestAnOwnTransactionWithoutATurnMayBeRepeated(t *testing.T) {
 		}
 	})
 }
+
+// A wait that the deadline interrupts has a known outcome only if the server acts on the cancel request in time.
+func TestALockedWriteOnlyPollsNearItsDeadline(t *testing.T) {
+	for left, want := range map[time.Duration]allowance{time.Second: {}, 400 * time.Millisecond: polling} {
+		faketime.Test(t, func(t *testing.T) {
+			e := &Engine{quotas: newQuotas(16)}
+			ctx, cancel := context.WithTimeout(t.Context(), left)
+			defer cancel()
+			if _, got, f := e.admit(ctx, heldup.Stage{State: heldup.Locked}); got != want || f != nil {
+				t.Errorf("with %v left: got %+v and %v, want %+v", left, got, f, want)
+			}
+		})
+	}
+}

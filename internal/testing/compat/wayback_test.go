@@ -76,6 +76,8 @@ func TestCompatNewestReleaseStartsAfterAnUpgrade(t *testing.T) {
 		restarted.ask("run")
 		upgraded.ask("ping")
 		upgraded.ask("work 5")
+		// If this tree has begun the run without a version, it must end before the way back.
+		expect(t, "the product", "[160]", upgraded.ask("end 4"))
 		upgraded.kill()
 		restarted.ask("work 6")
 		expect(t, "sum and products", "[21 10 40 90 160 250 360]", restarted.ask("finish 6"))

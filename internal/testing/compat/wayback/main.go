@@ -4,6 +4,7 @@
 //	run       begins to handle events
 //	ping      ends the program unless commits would work
 //	work N    sends what rounds 1 to N send, which takes effect once
+//	end N     ends the workflow of round N
 //	finish N  ends the workflows of these rounds, and prints all results
 package main
 
@@ -58,6 +59,11 @@ func main() {
 	}
 	// The runs of odd rounds have a version.
 	products := []*fleet.Method[int, int]{flow.Define(f, "product", multiply), flow.Define(f, "versioned", multiply, flow.WithVersion(1))}
+	end := func(round int) int64 {
+		product, id := products[round%2], fmt.Sprint("product/", round)
+		must(flow.Send(ctx, product, id, factor, 10, fleet.Once("factor")).Await(ctx))
+		return int64(must(flow.Result(ctx, product, id)))
+	}
 	fmt.Println("open")
 
 	for {
@@ -77,11 +83,12 @@ func main() {
 				must(add.Send(ctx, "sum", n, fleet.Once(fmt.Sprint(n))).Await(ctx))
 				must(products[n%2].Send(ctx, fmt.Sprint("product/", n), n).Await(ctx))
 			}
+		case "end":
+			answer = append(answer, end(rounds))
 		case "finish":
 			answer = append(answer, int64(must(add.Call(ctx, "sum", 0).Await(ctx))))
 			for n := 1; n <= rounds; n++ {
-				must(flow.Send(ctx, products[n%2], fmt.Sprint("product/", n), factor, 10).Await(ctx))
-				answer = append(answer, int64(must(flow.Result(ctx, products[n%2], fmt.Sprint("product/", n)))))
+				answer = append(answer, end(n))
 			}
 		}
 		fmt.Println(answer)

@@ -33,12 +33,13 @@ const slowFlush = 4 * time.Millisecond
 
 var (
 	riverDirect  = &entry{name: "River, JobCompleteTx", open: openRiver}
+	riverPooled  = &entry{name: "River behind PgBouncer", open: openRiverUnprepared, pooled: true}
 	ownDirect    = &entry{name: "Quorate", open: openQuorate}
 	ownPooled    = &entry{name: "Quorate behind PgBouncer", open: openQuorate, pooled: true}
 	ownSlow      = &entry{name: "Quorate, flush of 4 ms", open: openQuorate, delayed: slowFlush}
 	ownSlowSends = &entry{name: "Quorate, flush of 4 ms, with a send", open: openQuorate, delayed: slowFlush, sends: true}
 
-	entries = []*entry{riverDirect, ownDirect, ownPooled, ownSlow, ownSlowSends}
+	entries = []*entry{riverDirect, riverPooled, ownDirect, ownPooled, ownSlow, ownSlowSends}
 )
 
 var ratios = []struct {
@@ -46,7 +47,9 @@ var ratios = []struct {
 	of, to *entry
 }{
 	{"steps with one INSERT, to River's JobCompleteTx", ownDirect, riverDirect},
+	{"behind PgBouncer, to River there", ownPooled, riverPooled},
 	{"behind PgBouncer, to direct", ownPooled, ownDirect},
+	{"River behind PgBouncer, to River direct", riverPooled, riverDirect},
 	{"steps that also send, to those that do not, with a flush of 4 ms", ownSlowSends, ownSlow},
 }
 

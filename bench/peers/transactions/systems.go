@@ -88,6 +88,11 @@ type riverClient struct {
 	pool *pgxpool.Pool
 }
 
+// openRiverUnprepared uses the fastest mode of pgx that works behind any pooler: one round trip for each statement.
+func openRiverUnprepared(ctx context.Context, url string, sends bool) (system, error) {
+	return openRiver(ctx, url+"&default_query_exec_mode=cache_describe", sends)
+}
+
 func openRiver(ctx context.Context, url string, _ bool) (_ system, err error) {
 	pool, err := pgxpool.New(ctx, fmt.Sprint(url, "&pool_max_conns=", conns))
 	if err != nil {

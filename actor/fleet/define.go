@@ -109,6 +109,7 @@ type Definition[S any] struct {
 	f     *Fleet
 	d     *definition
 	codec *statejson.Codec
+	shape statejson.Shape
 }
 
 // Load returns an execution's state, and its stored record x with fields such as the status and outcome.
@@ -222,7 +223,8 @@ const AnyKind = "*"
 func Define[S any](f *Fleet, name string, opts ...Option) *Definition[S] {
 	o, err := f.options.with(ofDefinition, opts)
 	must("define "+name, err)
-	return &Definition[S]{f, f.define(f.newDefinition(name, o)), statejson.New(reflect.TypeFor[S]())}
+	state := reflect.TypeFor[S]()
+	return &Definition[S]{f, f.define(f.newDefinition(name, o)), statejson.New(state), statejson.ShapeOf(state)}
 }
 
 // defining takes the lock for a change of a definition. It panics if Run would not see that.
@@ -343,10 +345,6 @@ func (d *Definition[S]) newHandler(o options, handle func(ctx context.Context, s
 		if err := handle(ctx, s); err != nil {
 			return err
 		}
-		next, err := d.writeState(raw, stored, &s.State)
-		if err == nil {
-			raw.Commit.Execution.Context = next
-		}
-		return err
+		return d.writeState(raw, stored, &s.State)
 	}}
 }

@@ -85,8 +85,9 @@ func OnCall[S, In, Out any](d *Definition[S], kind string, handle func(ctx conte
 //
 // You may add and remove fields of In. If a field of a waiting job's input seems to have been renamed, the job waits
 // for a program whose type fits, without using attempts, and [Fleet.Status] reports it. A field seems renamed if the
-// stored value of a field that is gone would fit a new field without omitempty or omitzero, or if a struct has none of
-// its stored fields. An input with data in an unexported field is refused when it is enqueued.
+// stored value of a field that is gone would fit a new field, or if a struct has none of its stored fields. If the two
+// fields are unrelated, keep the old one until those jobs are done. An input with data in an unexported field is
+// refused when it is enqueued.
 //
 // JSON that no Go struct has written, such as a map or the input of quorate_send, may lack fields and have unknown
 // keys. So may an input that release 0.12 or earlier has enqueued. Rather than run with an empty input, such a job

@@ -6,6 +6,7 @@ import (
 	"reflect"
 
 	"github.com/quorate/quorate/actor/fleet/internal/effects"
+	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/actor/fleet/internal/rules/fault"
 	"github.com/quorate/quorate/internal/json/statejson"
 	"github.com/quorate/quorate/internal/json/strictjson"
@@ -41,7 +42,8 @@ func (d *Definition[S]) decodeState(x *store.Execution, memo string, state *S) (
 	if err != nil || stored == memo { // This type has written the memo.
 		return stored, err
 	}
-	if err := statejson.CheckRenamed(stored, reflect.TypeFor[S]()); err != nil {
+	from := statejson.Origin{Shape: record.KeptPayload(x).Shape}
+	if err := statejson.CheckRenamed(stored, reflect.TypeFor[S](), from); err != nil {
 		return stored, fmt.Errorf("%w; rename a field of a state with Migrate, and remove one with RetireFields", err)
 	}
 	return stored, nil
@@ -59,17 +61,22 @@ func (d *Definition[S]) readState(s *effects.Step, state *S) (stored string, err
 	return stored, stateError(err)
 }
 
-// writeState encodes the state that a handler left, with what its type does not know of stored.
-func (d *Definition[S]) writeState(s *effects.Step, stored string, state *S) (store.Object, error) {
+// writeState puts the state that a handler left into the step's commit, with what its type does not know of stored.
+func (d *Definition[S]) writeState(s *effects.Step, stored string, state *S) error {
 	if raw, ok := any(state).(*store.Object); ok {
-		return *raw, nil
+		s.Commit.Execution.Context = *raw
+		return nil
 	}
 	text, err := d.codec.Encode(stored, s.Memo, state)
 	if err != nil {
-		return store.Object{}, stateError(err)
+		return stateError(err)
 	}
 	next, err := store.ParseObject(text)
-	return next, stateError(err)
+	if err != nil {
+		return stateError(err)
+	}
+	record.KeepPayload(s.Commit.Execution, record.Payload{Data: next, Shape: d.shape})
+	return nil
 }
 
 // stateError tells the scheduler what to do about an error of the codec.

@@ -98,7 +98,7 @@ func request[In, Out any](r *Run, kind runlog.Kind, name string, method *fleet.M
 	o.mayAsk = to.IsQuestion() || !expectsNothing && to.Kind != fleet.Start
 	// A request that was cancelled before it was sent still needs its input, because reopenLosers may send it later.
 	if o.State == runlog.Waiting || o.State == runlog.Cancelled && o.Event == "" {
-		o.input = turn.Input{JSON: input, IsTyped: record.HasFields(in)}
+		o.input = turn.Input{JSON: input, Shape: record.ShapeOf(in)}
 	}
 	if o.State == runlog.Waiting {
 		r.require("the input of "+string(kind), name, err)

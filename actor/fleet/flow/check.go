@@ -88,9 +88,10 @@ type Finding struct {
 // no Go struct has written may lack fields and have unknown keys, so it is checked only from the run's first read of it.
 //
 // If you remove one field of a stored value and add another of the same type, Quorate treats the change as a rename,
-// and stops the affected runs. If it is not a rename, add omitzero to the new field's JSON tag, and keep at least one
-// of the old fields. An input, a message or a child's result may hold extra fields that your type lacked when the run
-// first read the value. These are never mistaken for renamed fields.
+// and stops the affected runs. If it is not a rename, keep the old field until those runs have ended. In a result, you
+// may instead add omitzero to the new field's JSON tag, if at least one of the old fields remains. An input, a message
+// or a child's result may hold extra fields that your type lacked when the run first read the value. These are never
+// mistaken for renamed fields.
 func Check[In, Out any](ctx context.Context, workflow *fleet.Method[In, Out]) (findings []Finding, err error) {
 	if workflow == nil {
 		return nil, errNoWorkflow

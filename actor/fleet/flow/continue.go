@@ -26,7 +26,7 @@ func (r *Run) ContinueAsNew(in any) error {
 	if !r.dry && !r.m.isClosing() {
 		r.require("the next input of", r.m.name, err)
 	}
-	return continuation{turn.Input{JSON: input, IsTyped: record.HasFields(in)}}
+	return continuation{turn.Input{JSON: input, Shape: record.ShapeOf(in)}}
 }
 
 // continuation is the error that carries the next input from the function to [Run.call].

@@ -168,7 +168,7 @@ func checkStartInput[T any](text json.RawMessage) error {
 // read decodes an entry's value, and returns an error if a field seems to have been renamed since the value was stored.
 //
 // A step's result was written by the workflow's own type, so its text shows which fields that type had. So does a typed
-// payload, whose entry has [runlog.Entry.MatchedType] from the beginning. Any other value from outside the run may
+// payload, whose entry has a [runlog.Entry.Shape] from the beginning. Any other value from outside the run may
 // never have had the type's fields. So the first read of such a value records the type's fields in the entry, for later
 // reads to compare, and only warns of a mismatch. The exception is the result of a child or call, which is an error if
 // [statejson.CheckKnown] refuses it.
@@ -177,9 +177,10 @@ func read[T any](r *Run, e *runlog.Entry) (value T, err error) {
 	if value, err = decode[T](text); err != nil || !statejson.HasFields(t) {
 		return value, err
 	}
-	renamed := statejson.CheckRenamedSince(text, t, e.Declared)
+	from := statejson.Origin{Shape: e.Shape, Declared: e.Declared, IsResult: e.Kind == runlog.Step || isRequest(e)}
+	renamed := statejson.CheckRenamed(text, t, from)
 	fieldsAreKnown := e.Kind == runlog.Step || e.Declared != nil
-	if fieldsAreKnown || e.MatchedType && renamed != nil {
+	if fieldsAreKnown || showsFields(e) && renamed != nil {
 		return value, renamed
 	}
 	if renamed != nil && isRequest(e) {
@@ -191,24 +192,29 @@ func read[T any](r *Run, e *runlog.Entry) (value T, err error) {
 	if renamed != nil {
 		r.m.turn.Worker.Warn("a run takes a value whose sender may have other names for its fields", fmt.Errorf("%s %q: %w", e.Kind, e.Name, renamed))
 	}
-	r.m.log.noteFields(e, statejson.Declared(text, t))
+	r.m.log.noteFields(e, statejson.Declared(text, t, e.Shape), t)
 	return value, nil
 }
+
+// showsFields reports whether an entry's value has the fields of the type that has written it or first read it.
+func showsFields(e *runlog.Entry) bool { return e.MatchedType || e.Shape != "" }
 
 // maxDeclared is how many fields of a type an entry may record. If a type has more, a renamed field is only logged.
 const maxDeclared = 200
 
-// noteFields records in an entry the fields of the type that has read its value. declared comes from
+// noteFields records in an entry the fields of the type t, which has read its value. declared comes from
 // [statejson.Declared], and is nil if the value shows those fields by itself.
-func (l *journal) noteFields(e *runlog.Entry, declared []string) {
+func (l *journal) noteFields(e *runlog.Entry, declared []string, t reflect.Type) {
 	switch {
-	case declared == nil && !e.MatchedType:
+	case declared == nil && !showsFields(e):
 		e.MatchedType = true
-		l.touch(e)
 	case declared != nil && len(declared) <= maxDeclared:
 		e.Declared = declared
-		l.touch(e)
+	default:
+		return
 	}
+	e.Shape = cmp.Or(e.Shape, statejson.ShapeOf(t))
+	l.touch(e)
 }
 
 // decodeAlike reports whether two texts decode to equal values of type T.

@@ -171,7 +171,7 @@ func (w *workflow) inputOf(start *store.Event) (turn.Input, error) {
 	if err := cmp.Or(checkSize(len(input)), w.accepts(input)); err != nil {
 		return turn.Input{}, refuse(err)
 	}
-	return turn.Input{JSON: input, IsTyped: payload.IsTyped}, nil
+	return turn.Input{JSON: input, Shape: payload.Shape}, nil
 }
 
 func refuse(why error) error { return fleet.Permanent(fmt.Errorf("%w: %w", record.ErrRefused, why)) }

@@ -38,7 +38,7 @@ func (m *machine) addMessage(e turn.Event) error {
 	if err := m.checkRoom(e, value); err != nil {
 		return err
 	}
-	m.log.add(&runlog.Entry{Kind: runlog.Message, Name: name, Event: e.Event.ID, Value: value, Began: arrival(e), Order: m.log.nextOrder(), MatchedType: record.IsTyped(&e.Event)})
+	m.log.add(&runlog.Entry{Kind: runlog.Message, Name: name, Event: e.Event.ID, Value: value, Began: arrival(e), Order: m.log.nextOrder(), Shape: record.PayloadOf(&e.Event).Shape})
 	m.header.Mail = runlog.MailKept
 	return nil
 }

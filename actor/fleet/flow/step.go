@@ -4,10 +4,12 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
+	"reflect"
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/internal/format/runlog"
+	"github.com/quorate/quorate/internal/json/statejson"
 )
 
 // Do runs a step and returns its result, or a [*StepError] if the step fails. Once its outcome is stored, a
@@ -46,6 +48,7 @@ func Do[T any](r *Run, name string, do func(ctx context.Context, key string) (T,
 func Go[T any](r *Run, name string, do func(ctx context.Context, key string) (T, error), opts ...fleet.Option) *Future[T] {
 	o := r.declareCode(runlog.Step, name, do != nil, opts)
 	if o.Open() || o.State == runlog.Cancelled { // see reopenLosers
+		o.Shape = statejson.ShapeOf(reflect.TypeFor[T]()) // stored with the result
 		o.do = func(ctx context.Context, key string) (json.RawMessage, error) {
 			result, err := do(ctx, key)
 			if err != nil {

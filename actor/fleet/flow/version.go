@@ -60,5 +60,5 @@ func (w *workflow) checkVersion(version int) error {
 
 // begin gives an empty journal its first entry.
 func (l *journal) begin(input turn.Input, digest string) {
-	l.succeed(l.add(&runlog.Entry{Kind: runlog.Input, Digest: digest, MatchedType: input.IsTyped}), input.JSON)
+	l.succeed(l.add(&runlog.Entry{Kind: runlog.Input, Digest: digest, Shape: input.Shape}), input.JSON)
 }

@@ -113,7 +113,7 @@ func (m *machine) complete(o *operation) {
 		m.log.fail(o.Entry, runlog.NewError(ErrTimeout))
 	default:
 		m.log.unread[o.message] = m.log.unread[o.message][1:]
-		o.Order, o.MatchedType = message.Order, message.MatchedType
+		o.Order, o.Shape = message.Order, message.Shape
 		m.log.succeed(o.Entry, message.Value)
 		m.log.succeed(message, nil)
 	}

@@ -274,7 +274,7 @@ func checkComesBack[T any](t *testing.T, first, next T) {
 	value := box[T]{first}
 	text, err := strictjson.Marshal(value)
 	if err == nil {
-		err = errors.Join(readsAs(text, &value), statejson.CheckSkipped(value), statejson.CheckRenamed(text, reflect.TypeOf(value)))
+		err = errors.Join(readsAs(text, &value), statejson.CheckSkipped(value), statejson.CheckRenamed(text, reflect.TypeOf(value), statejson.Origin{Shape: statejson.ShapeOf(reflect.TypeOf(value))}))
 	}
 	if err != nil {
 		t.Errorf("%T: %v", first, err)

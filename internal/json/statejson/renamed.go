@@ -31,7 +31,7 @@ func CheckKnown(text string, t reflect.Type) error {
 	if !isStruct(p.t) {
 		return nil
 	}
-	c := compareFields(withFieldsMoved(text, p.t), p, nil)
+	c := compareFields(withFieldsMoved(text, p.t), p, Origin{})
 	c.absent = slices.DeleteFunc(c.absent, mayBeNil)
 	if c.checkSuits(t) == nil {
 		return nil
@@ -39,16 +39,23 @@ func CheckKnown(text string, t reflect.Type) error {
 	return c.checkKnown(t)
 }
 
-// CheckRenamed returns an error if decoding text into t would lose data to what looks like a renamed field,
-// at any depth: a struct knows none of the stored fields, or lacks one whose value suits a field that it
-// would have written and does not find. Fields that were only added or only removed pass.
-func CheckRenamed(text string, t reflect.Type) error { return CheckRenamedSince(text, t, nil) }
+// Origin is what is known of the type that a text was stored for.
+type Origin struct {
+	// Shape is the shape of that type. Without it, any field that JSON may leave out is taken for one that was empty.
+	Shape Shape
+	// Declared is the result of [Declared] for an earlier reader, or nil. Only one of those fields can have lost its
+	// name, and only to a field that is not among them.
+	Declared []string
+	// IsResult is true for a result in a workflow, where the option omitzero declares that a field is no renamed one.
+	IsResult bool
+}
 
-// CheckRenamedSince is [CheckRenamed] for a value that an earlier type has read, whose fields [Declared] has listed. Only
-// one of those can have lost its name, and only to a field that is not among them.
-func CheckRenamedSince(text string, t reflect.Type, declared []string) error {
+// CheckRenamed returns an error if decoding text into t would lose data to what looks like a renamed field,
+// at any depth: a struct knows none of the stored fields, or lacks one whose value suits a field that the
+// text's origin did not have. Fields that were only added or only removed pass.
+func CheckRenamed(text string, t reflect.Type, from Origin) error {
 	for object, p := range structs(text, t) {
-		c := compareFields(object, p, declared)
+		c := compareFields(object, p, from)
 		if err := cmp.Or(c.checkKnown(t), c.checkSuits(t)); err != nil {
 			return err
 		}
@@ -56,14 +63,14 @@ func CheckRenamedSince(text string, t reflect.Type, declared []string) error {
 	return nil
 }
 
-// Declared returns the paths of the fields that t has for the objects in text. It returns nil if text shows them
-// by itself, as one that t has written does.
-func Declared(text string, t reflect.Type) []string {
+// Declared returns the paths of the fields that t has for the objects in text. It returns nil if text and its shape
+// show them, as they do if t has written it.
+func Declared(text string, t reflect.Type, shape Shape) []string {
 	paths := make(map[string]bool)
 	exact := true
 	for object, p := range structs(text, t) {
-		c := compareFields(object, p, nil)
-		exact = exact && len(c.lost) == 0 && !slices.ContainsFunc(c.absent, isAlwaysWritten)
+		c := compareFields(object, p, Origin{Shape: shape})
+		exact = exact && len(c.lost) == 0 && !slices.ContainsFunc(c.absent, c.isNew)
 		for _, f := range p.t.Members {
 			paths[p.prefix+f.Name] = true
 		}
@@ -98,6 +105,7 @@ func isAlwaysWritten(f *jsontype.Field) bool { return !f.OmitEmpty && !f.OmitZer
 // fields is how the members of an object match those of a struct.
 type fields struct {
 	place
+	from   Origin
 	found  int
 	absent []*jsontype.Field // those that the object lacks, and that may be new
 	lost   []lostField       // those with data that the struct does not declare, and may have declared
@@ -105,15 +113,14 @@ type fields struct {
 
 type lostField struct{ name, value string }
 
-// compareFields takes the fields of an earlier type, or nil if those are the object's.
-func compareFields(object string, p place, declared []string) fields {
+func compareFields(object string, p place, from Origin) fields {
 	wasDeclared := func(name string) bool {
-		return slices.ContainsFunc(declared, func(path string) bool {
+		return slices.ContainsFunc(from.Declared, func(path string) bool {
 			rest, inside := strings.CutPrefix(path, p.prefix)
 			return inside && strings.EqualFold(rest, name)
 		})
 	}
-	c := fields{place: p}
+	c := fields{place: p, from: from}
 	found := make([]*jsontype.Field, 0, 32) // on the stack
 	for key, value := range jsontext.Parts(object) {
 		if key == "" { // a list
@@ -122,7 +129,7 @@ func compareFields(object string, p place, declared []string) fields {
 		name := jsontext.Unquote(key)
 		if f := p.t.Member(name); f != nil {
 			found = append(found, f)
-		} else if hasData(value) && (declared == nil || wasDeclared(name)) {
+		} else if hasData(value) && (from.Declared == nil || wasDeclared(name)) {
 			c.lost = append(c.lost, lostField{name, value})
 		}
 	}
@@ -138,9 +145,20 @@ func compareFields(object string, p place, declared []string) fields {
 	return c
 }
 
+// wasLeftOut reports whether the object's origin is known to have had an absent field.
+func (c fields) wasLeftOut(f *jsontype.Field) bool { return c.from.Shape.has(c.prefix + f.Name) }
+
+// isNew reports whether the object's origin did not have an absent field.
+func (c fields) isNew(f *jsontype.Field) bool {
+	if c.from.Shape.describes(c.place) {
+		return !c.wasLeftOut(f)
+	}
+	return isAlwaysWritten(f)
+}
+
 // checkKnown returns an error if all of the object's data is lost, and the struct has other fields instead.
 func (c fields) checkKnown(root reflect.Type) error {
-	if c.found > 0 || len(c.lost) == 0 || len(c.absent) == 0 {
+	if c.found > 0 || len(c.lost) == 0 || len(c.absent) == 0 || slices.ContainsFunc(c.absent, c.wasLeftOut) {
 		return nil
 	}
 	var names []string
@@ -150,12 +168,17 @@ func (c fields) checkKnown(root reflect.Type) error {
 	return fmt.Errorf("the value does not fit %s, which has none of its fields: %.300s; declare one of them in the type", root, strings.Join(names, ", "))
 }
 
-// checkSuits returns an error if a lost value suits a field that is absent, although the struct always writes it.
+// checkSuits returns an error if a lost value suits a field that is new.
 func (c fields) checkSuits(root reflect.Type) error {
+	cure := "keep the old field too"
+	if c.from.IsResult {
+		cure = "keep the old field or give the new one the option omitzero"
+	}
 	for _, lost := range c.lost {
 		for _, f := range c.absent {
-			if isAlwaysWritten(f) && strictjson.UnmarshalWithin(f.Type, lost.value, reflect.New(f.Type.Type).Interface()) == nil {
-				return fmt.Errorf("the value does not fit %s: it has %s but no %s; if that is no new name for it, keep the old field or give the new one the option omitzero", root, c.prefix+lost.name, c.prefix+f.Name)
+			isUnrelated := c.from.IsResult && f.OmitZero
+			if !isUnrelated && c.isNew(f) && strictjson.UnmarshalWithin(f.Type, lost.value, reflect.New(f.Type.Type).Interface()) == nil {
+				return fmt.Errorf("the value does not fit %s: it has %s but no %s; if that is no new name for it, %s", root, c.prefix+lost.name, c.prefix+f.Name, cure)
 			}
 		}
 	}

@@ -22,7 +22,7 @@ func CheckFilled(text string, decoded any) error {
 	if !isStruct(p.t) || !lacksRequired(p.t, v) { // which spares most payloads a second reading
 		return nil
 	}
-	c := compareFields(withFieldsMoved(text, p.t), p, nil)
+	c := compareFields(withFieldsMoved(text, p.t), p, Origin{})
 	if len(c.lost) == 0 {
 		return nil
 	}

@@ -88,7 +88,7 @@ func sendUnreadAgain(step *effects.Step, s *Subject) (n int) {
 			data, err := record.Pack(e.Value)
 			step.Check(err)
 			message := store.Event{ID: e.Event, Kind: e.Name, CreatedTime: time.UnixMicro(e.Began).UTC()}
-			record.Payload{Data: data, IsTyped: e.MatchedType}.PutInto(&message)
+			record.Payload{Data: data, Shape: e.Shape}.PutInto(&message)
 			send(message)
 			n++
 		}

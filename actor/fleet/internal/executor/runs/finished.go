@@ -76,14 +76,14 @@ func (ex *executor) storeLateMessage(e *store.InboxEntry) error {
 		return err
 	}
 	message := &runlog.Entry{
-		Index:       h.Entries,
-		Kind:        runlog.Message,
-		MatchedType: record.IsTyped(&e.Event),
-		State:       runlog.Waiting,
-		Name:        e.Event.Kind,
-		Event:       e.Event.ID,
-		Value:       value,
-		Began:       arrivalMicros(e),
+		Index: h.Entries,
+		Kind:  runlog.Message,
+		Shape: record.PayloadOf(&e.Event).Shape,
+		State: runlog.Waiting,
+		Name:  e.Event.Kind,
+		Event: e.Event.ID,
+		Value: value,
+		Began: arrivalMicros(e),
 	}
 	h.Entries++
 	// runlog.Write stores h.Position, which HeaderOf does not fill in. Keep the position that the run has.

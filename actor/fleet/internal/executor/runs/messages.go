@@ -66,7 +66,7 @@ func (t *runTurn) Return(message *runlog.Entry) {
 	send := store.Send{DefinitionID: t.executor.def.Name, ExecutionID: t.executor.id, At: inboxrow.UrgentAt}
 	arrived := time.UnixMicro(message.Began).UTC()
 	send.Event = store.Event{ID: message.Event, Kind: message.Name, CreatedTime: arrived}
-	record.Payload{Data: data, IsTyped: message.MatchedType}.PutInto(&send.Event)
+	record.Payload{Data: data, Shape: message.Shape}.PutInto(&send.Event)
 	// If this program knows the event's kind as a question, which is a call that the run answers, then a program
 	// without that declaration has mistaken it for a message. The mark keeps such a program from doing so again.
 	if t.executor.process.Questions.Has(t.executor.def.Name, message.Name) {

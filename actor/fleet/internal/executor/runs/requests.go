@@ -47,7 +47,7 @@ func (t *runTurn) CheckID(id string) error { return t.pending.CheckID(id) }
 func (t *runTurn) packOrFailTurn(input turn.Input) record.Payload {
 	data, err := record.Pack(input.JSON)
 	t.pending.Check(fault.Permanent(err))
-	return record.Payload{Data: data, IsTyped: input.IsTyped}
+	return record.Payload{Data: data, Shape: input.Shape}
 }
 
 // Spawn implements [turn.Children]. It adds the child's start to the next commit, and returns the child's id, which is

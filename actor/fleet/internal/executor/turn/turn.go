@@ -11,6 +11,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/effects"
 	"github.com/quorate/quorate/actor/fleet/internal/format/runlog"
 	"github.com/quorate/quorate/internal/base/hidden"
+	"github.com/quorate/quorate/internal/json/statejson"
 	"github.com/quorate/quorate/store"
 )
 
@@ -228,8 +229,8 @@ type Effects struct {
 
 // Input is the input of a child or call.
 type Input struct {
-	JSON    json.RawMessage
-	IsTyped bool // see [record.Payload]
+	JSON  json.RawMessage
+	Shape statejson.Shape // see [record.Payload]
 }
 
 // ChildEnd is a child's result or error.

@@ -13,38 +13,51 @@ import (
 )
 
 // A missing field together with an unknown key looks like a renamed field. But JSON from another service may have both
-// and be harmless. An event therefore records whether its data was encoded from a Go struct, in which case the data
-// shows the fields of that struct.
+// and be harmless. An event or state that was encoded from a Go struct is therefore marked as typed. The mark holds the
+// struct's [statejson.Shape], so the data and the mark together show the fields of that struct.
 
-// typedKey is in the Meta of an event whose data was encoded from a Go struct. Releases up to 0.12 did not write it.
+// typedKey has the shape, in the Meta of an event or the History of an execution. Releases up to 0.12 did not write it.
 const typedKey = "quorate_typed"
 
-// onlyTyped is the Meta of most events.
-var onlyTyped, _ = store.ParseObject(`{"` + typedKey + `":true}`)
+// onlyPlain is the Meta of most events.
+var onlyPlain, _ = store.ParseObject(`{"` + typedKey + `":"` + string(statejson.Plain) + `"}`)
 
-// MarkTyped records that an event's data was encoded from a Go struct.
-func MarkTyped(e *store.Event) {
-	if e.Meta == (store.Object{}) {
-		e.Meta = onlyTyped
-	} else {
-		_ = e.Meta.Set(typedKey, true)
+// shapeIn returns the shape in a Meta or History, or "" if there is none.
+func shapeIn(o store.Object) statejson.Shape {
+	if o == onlyPlain { // saves an allocation
+		return statejson.Plain
+	}
+	return statejson.Shape(get[string](o, typedKey))
+}
+
+// setShape replaces the shape in a Meta or History. An empty shape removes the mark.
+func setShape(o *store.Object, shape statejson.Shape) {
+	switch {
+	case shape == "":
+		o.Delete(typedKey)
+	case shape == statejson.Plain && *o == store.Object{}:
+		*o = onlyPlain
+	case shape != shapeIn(*o):
+		_ = o.Set(typedKey, string(shape))
 	}
 }
 
-// IsTyped reports whether [MarkTyped] was called for an event.
-func IsTyped(e *store.Event) bool { return e.Meta.Has(typedKey) }
+// ShapeOf returns the shape of a value's type. It is empty unless the value is or holds a struct whose fields JSON writes.
+func ShapeOf(v any) statejson.Shape {
+	if v == nil {
+		return ""
+	}
+	return statejson.ShapeOf(reflect.TypeOf(v))
+}
 
-// HasFields reports whether a value is or holds a struct whose fields JSON writes.
-func HasFields(v any) bool { return v != nil && statejson.HasFields(reflect.TypeOf(v)) }
-
-// Payload is the data of an event, and whether it is typed.
+// Payload is the data of an event or a state. It is typed if it has a shape.
 type Payload struct {
-	Data    store.Object
-	IsTyped bool
+	Data  store.Object
+	Shape statejson.Shape
 }
 
 // PayloadOf returns the payload of an event.
-func PayloadOf(e *store.Event) Payload { return Payload{e.Data, IsTyped(e)} }
+func PayloadOf(e *store.Event) Payload { return Payload{e.Data, shapeIn(e.Meta)} }
 
 // PackPayload is [Pack] that refuses a value of which JSON would leave out a field.
 func PackPayload(v any) (Payload, error) {
@@ -52,7 +65,7 @@ func PackPayload(v any) (Payload, error) {
 	if err == nil {
 		err = statejson.CheckSkipped(v)
 	}
-	return Payload{data, HasFields(v)}, err
+	return Payload{data, ShapeOf(v)}, err
 }
 
 // NewPayload is [PackPayload] for a value that must encode to an object. A Payload is returned unchanged, and nil
@@ -68,23 +81,23 @@ func NewPayload(v any) (Payload, error) {
 	if err := statejson.CheckSkipped(v); err != nil {
 		return Payload{}, &store.InvalidError{Field: "data", Reason: "cannot be encoded: " + err.Error()}
 	}
-	return Payload{data, HasFields(v)}, nil
+	return Payload{data, ShapeOf(v)}, nil
 }
 
 // PutInto makes p the data of e, whose Kind must already be set. The fleet's own events are never marked as typed.
 func (p Payload) PutInto(e *store.Event) {
 	e.Data = p.Data
-	if p.IsTyped && !strings.HasPrefix(e.Kind, OwnPrefix) && !strings.HasPrefix(e.Kind, ChildPrefix) {
-		MarkTyped(e)
+	if p.Shape != "" && !strings.HasPrefix(e.Kind, OwnPrefix) && !strings.HasPrefix(e.Kind, ChildPrefix) {
+		setShape(&e.Meta, p.Shape)
 	}
 }
 
 // CheckNames returns an [ErrOtherInput] if the payload is typed, and one of its fields seems to have another name in t.
 func (p Payload) CheckNames(t reflect.Type) error {
-	if !p.IsTyped {
+	if p.Shape == "" {
 		return nil
 	}
-	if err := statejson.CheckRenamed(Unpack(p.Data), t); err != nil {
+	if err := statejson.CheckRenamed(Unpack(p.Data), t, statejson.Origin{Shape: p.Shape}); err != nil {
 		return fmt.Errorf("%w: %w", ErrOtherInput, err)
 	}
 	return nil
@@ -93,15 +106,11 @@ func (p Payload) CheckNames(t reflect.Type) error {
 // KeepPayload makes a payload the state of an execution.
 func KeepPayload(x *store.Execution, p Payload) {
 	x.Context = p.Data
-	if p.IsTyped {
-		_ = x.History.Set(typedKey, true)
-	} else {
-		x.History.Delete(typedKey)
-	}
+	setShape(&x.History, p.Shape)
 }
 
 // KeptPayload returns the payload that [KeepPayload] has stored in x.
-func KeptPayload(x *store.Execution) Payload { return Payload{x.Context, x.History.Has(typedKey)} }
+func KeptPayload(x *store.Execution) Payload { return Payload{x.Context, shapeIn(x.History)} }
 
 // ErrIfAllLost returns an error if decoded is a struct with fields, and none of them matches a member of o. That
 // happens when the fields were renamed.

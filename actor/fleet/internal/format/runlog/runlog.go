@@ -18,6 +18,7 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/internal/json/jsontext"
+	"github.com/quorate/quorate/internal/json/statejson"
 	"github.com/quorate/quorate/store"
 )
 
@@ -212,11 +213,14 @@ type Entry struct {
 	Key string `json:"key,omitempty"`
 	// Digest is a hash of a child's name and input.
 	Digest string `json:"digest,omitempty"`
-	// MatchedType is true if a value from outside the run is typed, or had the fields of the type that first read it.
+	// MatchedType is true if a value from outside the run had the fields of the type that first read it.
 	// Otherwise Declared has the paths of that type's fields. Release 0.4 dropped the paths, and set MatchedType unless
 	// the value looked renamed.
 	MatchedType bool     `json:"fitted,omitempty"`
 	Declared    []string `json:"declared,omitempty"`
+	// Shape is that of the type that has written the value, or else of the type that first read it. Releases up to 0.12
+	// did not write it.
+	Shape statejson.Shape `json:"shape,omitempty"`
 	// Final is true for an Undo that also runs after success.
 	Final bool `json:"final,omitempty"`
 	// CancelledByFunction is true if the function has cancelled the entry's future.
@@ -292,6 +296,7 @@ func (e *Entry) encode() string {
 	number(`,"after":`, int64(e.After))
 	text(`,"key":`, e.Key)
 	text(`,"digest":`, e.Digest)
+	text(`,"shape":`, string(e.Shape))
 	flag(`,"missed":true`, e.Missed)
 	flag(`,"fitted":true`, e.MatchedType)
 	flag(`,"final":true`, e.Final)

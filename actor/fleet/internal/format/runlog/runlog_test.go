@@ -47,7 +47,7 @@ func TestErrorMatchesSentinels(t *testing.T) {
 }
 
 func FuzzDecode(f *testing.F) {
-	for _, row := range []string{storedRow, `null`, `{"kind":"step","state":"failed"}`, `{"kind":"input","state":"done"}`} {
+	for _, row := range []string{storedRow, `null`, `{"kind":"step","state":"failed"}`, `{"kind":"input","state":"done"}`, `{"kind":"step","state":"done","shape":".Ab-_."}`} {
 		f.Add(row)
 	}
 	f.Fuzz(func(t *testing.T, row string) {
@@ -55,7 +55,7 @@ func FuzzDecode(f *testing.F) {
 		if err != nil {
 			return
 		}
-		if again, err := Decode(1, e.encode()); err != nil || again.encode() != e.encode() {
+		if again, err := Decode(1, e.encode()); err != nil || again.encode() != e.encode() || again.Shape != e.Shape {
 			t.Errorf("%s does not decode to itself: %v", e.encode(), err)
 		}
 		if e.Kind == "" || e.Kind == Input || e.State == Failed && e.Error == nil {

@@ -17,6 +17,8 @@ import (
 type Typed struct {
 	Type  string          `json:"type"`
 	Value json.RawMessage `json:"value"`
+	// Shape is that of the error's type. Releases up to 0.12 did not write it.
+	Shape statejson.Shape `json:"shape,omitempty"`
 	// Wrapped holds the error's fields of type error, by name.
 	Wrapped map[string]*Error `json:"wrapped,omitempty"`
 }
@@ -109,6 +111,7 @@ func newTyped(err error) (t Typed, ok bool) {
 	}
 	text, refused := statejson.New(v.Type()).Encode("{}", new(string), data.Interface())
 	t.Value = json.RawMessage(text)
+	t.Shape = statejson.ShapeOf(v.Type())
 	return t, refused == nil
 }
 
@@ -144,7 +147,7 @@ func (t Typed) decode(p reflect.Value) error {
 	if err := strictjson.Unmarshal(string(t.Value), p.Interface()); err != nil {
 		return fmt.Errorf("the value does not fit %s: %w", p.Type().Elem(), err)
 	}
-	return statejson.CheckRenamed(string(t.Value), p.Type().Elem())
+	return statejson.CheckRenamed(string(t.Value), p.Type().Elem(), statejson.Origin{Shape: t.Shape, IsResult: true})
 }
 
 // As finds a cause that is among Typed.

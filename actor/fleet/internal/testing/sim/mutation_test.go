@@ -130,20 +130,20 @@ var metamorphicFaults = []fault{
 var defaultFaults = []fault{
 	{"default: an outage fails a step", "../flow/execute.go", "p.Halt || p.HasDefaultAttempts", "p.Halt"},
 	{"default: an outage fails a called job", "executor/handlers/given_up_jobs.go", "!ex.def.Policy.HasDefaultAttempts", "true"},
-	{"default: a renamed input is read as zero", "format/record/payload.go", "if !p.IsTyped {", "if true {"},
-	{"default: foreign JSON is taken for a renamed input", "format/record/payload.go", "if !p.IsTyped {", "if false {"},
+	{"default: a renamed input is read as zero", "format/record/payload.go", `if p.Shape == "" {`, "if true {"},
+	{"default: foreign JSON is taken for a renamed input", "format/record/payload.go", `if p.Shape == "" {`, "if false {"},
 	{"default: a renamed state begins again", "../state.go", "err != nil || stored == memo", "true"},
 }
 
 // orderFaults and deploymentFaults are some of those again, for the model and for the generated programs.
 var orderFaults = []fault{
 	{"an outage refunds an order", "../flow/execute.go", "p.Halt || p.HasDefaultAttempts", "p.Halt"},
-	{"an order with a renamed field is shipped", "format/record/payload.go", "if !p.IsTyped {", "if true {"},
+	{"an order with a renamed field is shipped", "format/record/payload.go", `if p.Shape == "" {`, "if true {"},
 }
 
 var deploymentFaults = []fault{
 	{"metamorphic: an outage fails a step", "../flow/execute.go", "p.Halt || p.HasDefaultAttempts", "p.Halt"},
-	{"metamorphic: a renamed input is read as zero", "format/record/payload.go", "if !p.IsTyped {", "if true {"},
+	{"metamorphic: a renamed input is read as zero", "format/record/payload.go", `if p.Shape == "" {`, "if true {"},
 	{"metamorphic: a renamed state begins again", "../state.go", "err != nil || stored == memo", "true"},
 }
 

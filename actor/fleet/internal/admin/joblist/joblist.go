@@ -57,7 +57,7 @@ type Query struct {
 	Since time.Time
 	// Only, if set, is a final test of each row that the other fields select.
 	Only func(*Row) bool
-	// Labels selects the rows with all of these labels, among those of the id and [Row.ParkedLabels].
+	// Labels selects the rows with all of these labels, among the id's labels and [Row.ParkedLabels].
 	Labels []store.Label
 	// Error selects the rows whose last error contains it, ignoring case.
 	Error string

@@ -42,7 +42,7 @@ type Row struct {
 	ActiveAt time.Time
 	// FailedAt is when the last attempt of a parked or retrying job has ended, if that is known.
 	FailedAt time.Time
-	// ParkedLabels are those of the attempt that has parked a job. They are not filtered by [Query.Show].
+	// ParkedLabels are the labels of the attempt that has parked a job. They are not filtered by [Query.Show].
 	ParkedLabels map[string]string
 	// Rank orders the jobs of its id: see [tables.JobRow.Rank].
 	Rank int64

@@ -57,9 +57,21 @@ func (p *Process) Trace(ctx context.Context, e *store.Event) {
 
 // Send sends one of the fleet's own events. at is its due time and once its key. Both may be zero.
 func (p *Process) Send(ctx context.Context, at time.Time, once, definition, id, kind string, data any) *actor.DoneFuture {
-	s, err := NewSend(definition, id, kind, data)
+	s, err := p.Prepare(ctx, at, definition, id, kind, data)
 	if err != nil {
 		return p.Store.RejectSend(ctx, err)
+	}
+	if once != "" {
+		return p.Store.SendOnce(ctx, once, s)
+	}
+	return p.Store.Send(ctx, s)
+}
+
+// Prepare returns what [Process.Send] sends.
+func (p *Process) Prepare(ctx context.Context, at time.Time, definition, id, kind string, data any) (store.Send, error) {
+	s, err := NewSend(definition, id, kind, data)
+	if err != nil {
+		return s, err
 	}
 	s.At = at
 	if kind == record.CancelKind { // Of the kinds sent here, only a request to cancel reaches the application's code.
@@ -67,10 +79,7 @@ func (p *Process) Send(ctx context.Context, at time.Time, once, definition, id, 
 		p.AskForSnapshot(&s)
 	}
 	p.Trace(ctx, &s.Event)
-	if once != "" {
-		return p.Store.SendOnce(ctx, once, s)
-	}
-	return p.Store.Send(ctx, s)
+	return s, nil
 }
 
 // AskForTransaction prepares an event for the application's transaction. It must be the last change to the event: see

@@ -32,6 +32,7 @@ type executionList struct {
 	Next        string
 	Actions     []fleet.Action
 	CanSend     bool
+	LacksWorker bool   // it has only records that no worker handles
 	Missing     string // what the list may lack
 }
 
@@ -65,8 +66,26 @@ func (r *request) executions(w http.ResponseWriter) error {
 	if l.Definitions, err = r.definitions(); err != nil {
 		return err
 	}
+	if err := r.narrowButtons(&l, counted); err != nil {
+		return err
+	}
 	r.Title, r.Page, r.Body = "Executions", "executions", l
 	return r.show(w, http.StatusOK, "executions.html")
+}
+
+// narrowButtons leaves a list of records the one action that applies to them.
+func (r *request) narrowButtons(l *executionList, q selection.Executions) (err error) {
+	if !r.CanChange() || len(l.Items) == 0 || slices.ContainsFunc(l.Items, selection.IsNoRecord) {
+		return nil
+	}
+	definitions := l.Definitions
+	if q.DefinitionID != "" {
+		definitions = []string{q.DefinitionID}
+	}
+	if l.LacksWorker, err = q.HasOnlyRecords(r.Context(), r.h.fleet, lookedAt, definitions); l.LacksWorker {
+		l.Actions, l.CanSend = []fleet.Action{fleet.ActionTerminate}, false
+	}
+	return err
 }
 
 // definitions returns the names to choose from.

@@ -97,11 +97,20 @@ func TestARecordHasNoButtonsThatNeedAWorker(t *testing.T) {
 
 		wantsNoButton(t, v.get("?id=i"), "suspend", "cancel", "send")
 		wants(t, v.get("?id=i"), "No worker handles this record")
+		for _, list := range []string{"", "&definition=invoice", "&prefix=i"} {
+			page := v.get("?view=executions" + list)
+			wantsNoButton(t, page, "mend", "restart", "suspend", "resume", "cancel", "send")
+			wants(t, page, "No worker handles these records", `value="terminate"`)
+		}
 		for _, do := range []string{"suspend", "cancel"} {
 			wants(t, v.refused("id=i&do="+do), "needs a worker")
 			wants(t, v.asked("definition=invoice&do="+do), "Left out, since this action needs a worker, and none handles them: 1 record.")
 		}
 		wants(t, v.refused("id=i&do=delete"), "quorate erase")
+
+		f.Send("order", "open", "placed", nil)
+		wants(t, v.get("?view=executions"), `value="cancel"`, `value="suspend"`)
+		wantsNoButton(t, v.get("?view=executions&definition=invoice"), "cancel", "suspend")
 	})
 }
 

@@ -3,6 +3,7 @@ package selection
 import (
 	"context"
 	"errors"
+	"maps"
 	"slices"
 
 	"github.com/quorate/quorate/actor/fleet"
@@ -54,6 +55,27 @@ func (q Executions) withoutRecords(ctx context.Context, f *fleet.Fleet, a fleet.
 	}
 	return kept, nil
 }
+
+// HasOnlyRecords reports whether all that q selects are typed records that no worker handles. Beyond the first limit
+// executions it goes by definitions, which are all that q may select. As for counts, the status pending marks a record.
+func (q Executions) HasOnlyRecords(ctx context.Context, f *fleet.Fleet, limit int, definitions []string) (bool, error) {
+	found, more, err := q.Find(ctx, f, limit)
+	if err != nil || len(found) == 0 || slices.ContainsFunc(found, IsNoRecord) {
+		return false, err
+	}
+	examples := make(map[string]store.Summary)
+	for _, it := range found {
+		examples[it.DefinitionID] = it
+	}
+	if more && slices.ContainsFunc(definitions, func(name string) bool { return examples[name].ID == "" }) {
+		return false, nil
+	}
+	served, err := q.withoutRecords(ctx, f, fleet.ActionCancel, slices.Collect(maps.Values(examples)))
+	return len(served) == 0, err
+}
+
+// IsNoRecord reports whether the status of a listed execution is not that of an unfinished typed record.
+func IsNoRecord(it store.Summary) bool { return it.Status != store.StatusPending }
 
 // RefusalOfReplay returns why one of some events cannot be retried, or nil.
 func RefusalOfReplay(ctx context.Context, f *fleet.Fleet, seqs []int64) (refusal, err error) {

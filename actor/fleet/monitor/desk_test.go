@@ -12,6 +12,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -29,8 +30,10 @@ type action struct {
 	button string
 	ticks  bool
 	asks   bool
-	typed  url.Values // into the last form
-	result string
+	// A label may be on two buttons. These choose that of the whole list instead of a row's, and that of an event in the mailbox.
+	isOfList, isOfEvent bool
+	typed               url.Values // into the last form
+	result              string
 }
 
 // actions has each form of each page.
@@ -51,19 +54,24 @@ var actions = []action{
 	{of: parkedJob, page: "?id=NAME", button: "Retry", result: "To be retried."},
 	{of: doneJob, page: "?id=NAME", button: "Run again", asks: true, result: "Enqueued again."},
 	{of: earlierJob, page: "?id=NAME", button: "Retry", result: "To be retried."},
-	{of: doneJob, page: "?id=NAME", button: "Delete", asks: true, result: "Deleted: 1 execution."},
+	{of: scheduledJob, page: "?id=NAME", button: "Run now", result: "To run now."},
+	{of: doneJob, page: "?id=NAME", button: "Delete", asks: true, result: "Deleted: 1 job."},
+	{of: outlivedJob, page: "?id=NAME", button: "Delete", asks: true, result: "Deleted: 1 job."},
 	{of: failedRun, page: "?id=NAME", button: "Restart", asks: true, result: "Restarted."},
 	{of: account, page: "?id=NAME", button: "Suspend", result: "Suspended."},
 	{of: suspendedAccount, page: "?id=NAME", button: "Resume", result: "Resumed."},
 	{of: account, page: "?id=NAME", button: "Cancel", asks: true, result: "Cancellation requested."},
 	{of: account, page: "?id=NAME", button: "Terminate", asks: true, result: "Terminated."},
 	{of: account, page: "?id=NAME", button: "Send a message", asks: true, typed: url.Values{"kind": {"open"}}, result: "Sent."},
+	{of: parkedDeposit, page: "?id=NAME", button: "Retry", isOfEvent: true, result: "To be retried."},
 	{of: parkedDeposit, page: "?id=NAME", button: "Discard", asks: true, result: "Discarded."},
+	{of: unreadableAccount, page: "?id=NAME", button: "Terminate", asks: true, result: "Terminated."},
 	{of: unreadableAccount, page: "?id=NAME", button: "Delete", asks: true, result: "Deleted: 1 execution."},
 
 	{of: account, page: "?view=executions&definition=NAME", button: "Suspend", asks: true, result: "Suspended: 1 execution."},
 	{of: account, page: "?view=executions&definition=NAME", button: "Send a message", asks: true, typed: url.Values{"kind": {"open"}}, result: "Sent: 1 execution."},
 	{of: parkedDeposit, page: "?view=events&definition=NAME", button: "Retry", result: "To be retried: 1 event."},
+	{of: parkedDeposit, page: "?view=events&definition=NAME", button: "Retry", isOfList: true, asks: true, result: "To be retried: 1 event."},
 	{of: parkedDeposit, page: "?view=events&definition=NAME", button: "Discard", asks: true, result: "Discarded: 1 event."},
 	{of: periodicJob, page: "?view=schedules", button: "Run now", asks: true, result: "The job is due now"},
 	{of: limitedJob, page: "?view=limits", button: "Set", typed: url.Values{"limit": {"NAME"}, "numbers": {"running=7"}}, result: "The limit changes"},
@@ -73,12 +81,15 @@ var actions = []action{
 	{of: subject{parkedJob.define, starting("mailbox full", "parked")}, page: "?errors=all", button: "Retry all", asks: true, result: "To be retried: 1 job."},
 	{of: subject{failedJob.define, starting("gone", "failed")}, page: "?errors=all", button: "Retry all", asks: true, result: "1 changed, finished"},
 	{of: retryingRun, page: "?errors=all", button: "Retry all", asks: true, result: "To be retried: 1 execution."},
+	{of: hungJob, page: "?", button: "Retry all", asks: true, result: "To be retried: 1 execution."},
 	{of: doneJob, page: "?", button: "Pause", asks: true, result: "Paused"},
 	{of: pausedJob, page: "?", button: "Unpause", result: "Unpaused"},
 }
 
 // isFirst reports whether its button is the first with that label. Otherwise it is the last.
-func (a action) isFirst() bool { return a.ticks || strings.HasPrefix(a.page, "?id=") }
+func (a action) isFirst() bool {
+	return a.ticks || a.isOfList || strings.HasPrefix(a.page, "?id=") && !a.isOfEvent
+}
 
 // named returns the action at a place in [actions] with its name filled in.
 func named(i int) (a action, name string) {
@@ -175,6 +186,19 @@ func defineAccount(f *fleet.Fleet, name string) {
 	})
 }
 
+// defineHanging defines a job whose first attempt ignores its timeout, and ends only with the second.
+func defineHanging(f *fleet.Fleet, name string) {
+	var attempts atomic.Int32
+	retried := make(chan struct{})
+	fleet.Job(f, name, func(context.Context, letter) (string, error) {
+		if attempts.Add(1) == 2 {
+			close(retried)
+		}
+		<-retried
+		return "", nil
+	}, fleet.WithTimeout(time.Second))
+}
+
 var (
 	parkedJob    = subject{jobWith(), starting("no route", "parked")}
 	doneJob      = subject{jobWith(fleet.WithHistory(5)), starting("", "done")}
@@ -186,6 +210,19 @@ var (
 		harness.Must(d.t, err)
 	})
 	pausedJob = doneJob.then(func(d *desk, name string) { harness.Must(d.t, d.worker.Pause(d.t.Context(), name)) })
+
+	// outlivedJob has failed, and retention has removed the job that followed it.
+	outlivedJob = earlierJob.then(func(d *desk, name string) {
+		// Retention itself would take a minute of real time. A trigger deletes the history of an id with its execution.
+		harness.ByHand(d.t, d.worker, `UPDATE quorate_history SET execution_id='aside' WHERE execution_id='`+name+`'`)
+		harness.ByHand(d.t, d.worker, `DELETE FROM executions WHERE id='`+name+`'`)
+		harness.ByHand(d.t, d.worker, `UPDATE quorate_history SET execution_id='`+name+`' WHERE execution_id='aside'`)
+		d.await("?id="+name, "no longer kept")
+	})
+	hungJob = subject{defineHanging, func(d *desk, name string) {
+		d.send(name, name, fleet.Start, confidential)
+		d.await("?", "ignores its timeout")
+	}}
 
 	limitedJob = subject{
 		func(f *fleet.Fleet, name string) {

@@ -21,8 +21,18 @@ type counted struct {
 	age    time.Duration // of the large counts
 	// inexact is why those have stopped early, or nil.
 	inexact error
-	// records are shown beside them.
-	records oncall.Records
+	// These are shown beside them.
+	records    oncall.Records
+	unattended oncall.Unattended
+}
+
+// countRest adds the counts that are shown beside those of the jobs.
+func (c *counted) countRest(ctx context.Context, f *fleet.Fleet, all []fleet.Status) (err error) {
+	if c.records, err = oncall.CountRecords(ctx, f.Store().Sync(), all); err != nil {
+		return err
+	}
+	c.unattended, err = oncall.CountUnattended(ctx, f.Store().Sync(), all)
+	return err
 }
 
 // countJobs counts exactly as often as exact allows.

@@ -217,8 +217,8 @@ func jobRow(row *joblist.Row) []string {
 		trouble = "waits for other code: " + row.AwaitedCode
 	}
 	state := string(row.State)
-	if row.IsCancelling() {
-		state += " (cancelling)"
+	if phase := row.Phase(); phase != "" {
+		state += " (" + phase + ")"
 	}
 	trouble = errorLine(trouble, 60)
 	if labels := pairsOf(row.ParkedLabels); len(labels) > 0 {

@@ -49,7 +49,7 @@ func status(c *call) error {
 		if err != nil {
 			return err
 		}
-		if jobs.records, err = oncall.CountRecords(c, c.Store().Sync(), all); err != nil {
+		if err := jobs.countRest(c, c.Fleet, all); err != nil {
 			return err
 		}
 		queues, err := hidden.Of(c.Fleet).StoreQueues(c, all)
@@ -98,9 +98,11 @@ func printStatus(out io.Writer, self string, all []fleet.Status, counted counted
 		name := line(s.DefinitionID, 30)
 		// Only the table of jobs tells how deep the queue of a workflow is, or that of a job which no worker has announced.
 		if s.Jobs != nil || counted.isLong(s.DefinitionID) {
-			cells := jobCells(cmp.Or(s.Jobs, oncall.ByState(counted.census[s.DefinitionID])))
-			jobs.add(slices.Concat([]string{name, lateness}, cells, []string{runBy})...)
+			counts := *cmp.Or(s.Jobs, oncall.ByState(counted.census[s.DefinitionID]))
+			counts.Running = oncall.Without(counts.Running, counted.unattended[s.DefinitionID])
+			jobs.add(slices.Concat([]string{name, lateness}, jobCells(&counts), []string{runBy})...)
 		}
+		s.Running = oncall.Without(s.Running, counted.unattended[s.DefinitionID])
 		if s.Jobs == nil && !counted.records.IsAllOf(&s) {
 			t.add(name, lateness, words.Count(s.Due), words.Count(s.Retrying), words.Count(s.Parked), words.Count(s.Delayed), words.Count(s.Running), words.Count(s.Failed), runBy)
 		}
@@ -135,6 +137,9 @@ func printStatus(out io.Writer, self string, all []fleet.Status, counted counted
 			notes[0].add(name, why, self+" show "+argument(s.DueExecution))
 		default:
 			notes[0].add(name, why, listing("list"+only+" -idle 1m", jobrows.Queued, jobrows.Running))
+		}
+		if runs := counted.unattended.Describe(s.DefinitionID); runs != "" {
+			notes[1].add(name, runs, self+" steps"+only)
 		}
 		for i, step := range s.FailingSteps.All()[:min(len(s.FailingSteps.All()), 4)] {
 			to := &retryingSteps

@@ -105,7 +105,7 @@ func (c *call) look(ctx context.Context, exact *joblist.ExactCounts) (l look, er
 	if l.jobs, err = countJobs(ctx, c.Fleet, exact); err != nil {
 		return l, err
 	}
-	l.jobs.records, err = oncall.CountRecords(ctx, c.Store().Sync(), l.all)
+	err = l.jobs.countRest(ctx, c.Fleet, l.all)
 	return l, err
 }
 

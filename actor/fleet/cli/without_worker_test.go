@@ -8,6 +8,8 @@ import (
 	"github.com/quorate/quorate/actor"
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/flow"
+	"github.com/quorate/quorate/actor/fleet/internal/format/record"
+	"github.com/quorate/quorate/internal/sql/inboxrow"
 	"github.com/quorate/quorate/store"
 )
 
@@ -21,16 +23,44 @@ func TestTheStepOfAGoneWorkerWaits(t *testing.T) {
 		s.start("order", "order/", 1)
 		s.cli("list", `charge \(running\)`)
 		s.cli("steps", `charge +running`)
+		s.browse("?", "1 running", "!waiting")
 		stop() // The stored position stays running, as after a kill.
 		time.Sleep(time.Minute)
 
-		s.cli("list", `charge \(waiting for a worker\)`)
+		s.cli("list", `running \(waiting for a worker\) +charge`)
 		s.cli("steps", `charge +waiting +1`)
 		s.cli("show order/0", `charge +step +waiting +- `, "No process runs order")
 		s.browse("?id=order/0", "charge step waiting", "!charge step running")
 		page := s.browse("?view=steps", "charge waiting 1")
 		s.matches("the page", page, []string{`state=running&amp;step=charge`})
 		s.browse("?view=executions&state=running&step=charge", "order/0")
+	})
+}
+
+func TestTheRunOfAGoneWorkerIsNotCountedAsRunning(t *testing.T) {
+	inShop(t, func(s *shop) {
+		stop := s.deploy(func(f *fleet.Fleet) {
+			order := flow.Define(f, "order", func(r *flow.Run, _ struct{}) (int, error) {
+				return flow.Do(r, "charge", func(ctx context.Context, _ string) (int, error) { return untilCancelled(ctx, struct{}{}) })
+			})
+			flow.Define(f, "batch", func(r *flow.Run, _ struct{}) (int, error) {
+				return flow.Spawn(r, "order", order, struct{}{}).Await()
+			})
+		})
+		s.start("batch", "batch/", 1)
+		s.start("order", "order/", 1)
+		stop()
+		time.Sleep(time.Minute)
+
+		// The batch has no step to execute: it waits for its child.
+		s.cli("status", `(?m)^order .* 0 +0 +nobody`, `(?m)^batch .* 1 +0 +nobody`, "2 runs waiting for a worker")
+		s.cli("jobs -definition order", `order/0 +order +running \(waiting for a worker\)`)
+		s.cli("jobs -definition batch", "!waiting for a worker")
+		s.cli("show order/0", `order/0: running \(waiting for a worker\)`)
+		s.browse("?", "1 running 2 waiting", "2 runs waiting for a worker")
+		s.browse("?view=list&state=running", `running \(waiting for a worker\)`)
+		s.browse("?id=order/0", `Status running \(waiting for a worker\)`)
+		s.browse("?id=batch/0", `order running \(waiting for a worker\)`)
 	})
 }
 
@@ -45,7 +75,11 @@ func TestARequestToCancelARecordCanBeRemoved(t *testing.T) {
 			s.must(err)
 		}
 		cancel := func(id string) {
-			_, err := s.fleet.Cancel(s.Context(), "invoice", id).Await(s.Context())
+			// This is the request that Cancel of release 0.12 stores.
+			e, err := store.NewEvent(record.CancelKind, nil)
+			s.must(err)
+			request := store.Send{DefinitionID: "invoice", ExecutionID: id, Event: e, At: inboxrow.UrgentAt}
+			_, err = s.fleet.Store().Send(s.Context(), request).Await(s.Context())
 			s.must(err)
 			time.Sleep(time.Minute)
 		}

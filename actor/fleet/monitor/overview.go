@@ -10,6 +10,7 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/internal/admin/joblist"
+	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/actor/fleet/internal/ops/oncall"
 	"github.com/quorate/quorate/actor/fleet/internal/ops/selection"
 	"github.com/quorate/quorate/actor/fleet/internal/report/words"
@@ -56,7 +57,8 @@ type overview struct {
 	Calm          bool
 	Failed        store.Count // executions, however long ago
 
-	census joblist.CountsByDefinition
+	census     joblist.CountsByDefinition
+	unattended oncall.Unattended
 }
 
 // failing is what fails with one error.
@@ -84,11 +86,14 @@ type stuck struct {
 // standingRow is a definition, with its jobs or runs by state if it has any.
 type standingRow struct {
 	fleet.Status
-	Counts []oncall.JobCount
+	Counts []tab
 }
 
 // tabledStates are the columns for those.
 var tabledStates = []fleet.JobState{fleet.JobScheduled, fleet.JobQueued, fleet.JobRunning, fleet.JobRetrying, fleet.JobParked, fleet.JobFailed, fleet.JobDone}
+
+// waitingState has a column only while there are runs that wait for a worker: see [oncall.Unattended].
+const waitingState = jobrows.State(record.StepWaiting)
 
 func (r *request) overview(w http.ResponseWriter) error {
 	o, err := r.recounted()
@@ -141,6 +146,9 @@ func (h *Handler) look(ctx context.Context) (_ *overview, err error) {
 	if o.Records, err = oncall.CountRecords(ctx, st, o.Status); err != nil {
 		return nil, err
 	}
+	if o.unattended, err = oncall.CountUnattended(ctx, st, o.Status); err != nil {
+		return nil, err
+	}
 	if o.Resting, err = oncall.CountResting(ctx, h.fleet); err != nil {
 		return nil, err
 	}
@@ -191,21 +199,35 @@ func (o *overview) sortOutJobs(census joblist.CountsByDefinition) {
 			o.Others = append(o.Others, row)
 			continue
 		}
-		for _, state := range tabledStates {
-			row.Counts = append(row.Counts, oncall.JobCount{State: state, Count: counts[jobrows.State(state)]})
-		}
+		row.Counts = o.tabs(counts, o.unattended[s.DefinitionID], "definition", s.DefinitionID)
 		o.Jobs = append(o.Jobs, row)
 	}
-	sum := census.Sum()
-	for _, state := range tabledStates {
-		o.Totals = append(o.Totals, tab{State: jobrows.State(state), Count: sum[jobrows.State(state)], Link: link("view", "list", "state", state)})
+	var waiting store.Count
+	for _, n := range o.unattended {
+		plus(&waiting, n)
 	}
+	o.Totals = o.tabs(census.Sum(), waiting)
 	jobs := jobsAmong(o.Status)
 	for i, f := range o.Failing {
 		if slices.Contains(jobs, f.DefinitionID) {
 			o.Failing[i].Thing = "job"
 		}
 	}
+}
+
+// tabs returns counts with the links to their lists. waiting is a part of the running ones, and filters are as for [link].
+func (o *overview) tabs(counts joblist.Counts, waiting store.Count, filters ...any) (tabs []tab) {
+	for _, state := range tabledStates {
+		t := tab{State: jobrows.State(state), Count: counts[jobrows.State(state)]}
+		t.Link = link(slices.Concat([]any{"view", "list"}, filters, []any{"state", state})...)
+		if state != fleet.JobRunning || len(o.unattended) == 0 {
+			tabs = append(tabs, t)
+			continue
+		}
+		t.Count = oncall.Without(t.Count, waiting)
+		tabs = append(tabs, t, tab{State: waitingState, Count: waiting, Link: t.Link})
+	}
+	return tabs
 }
 
 func (o *overview) readLastHour(ctx context.Context, s *store.Store) error {
@@ -244,7 +266,7 @@ func (o *overview) findStuck(suspended store.Page) {
 	var paused []stuck
 	for _, s := range o.Status {
 		why, detail := s.Stuck(lateAfter)
-		it := stuck{DefinitionID: s.DefinitionID, ExecutionID: s.DueExecution, Why: why, Detail: detail}
+		it := stuck{DefinitionID: s.DefinitionID, ExecutionID: s.DueExecution, Why: why, Detail: cmp.Or(detail, o.unattended.Describe(s.DefinitionID))}
 		if hung := oncall.HasHungHandler(&s) && s.Processes > 0 && !s.Paused; hung && s.Limited != "" {
 			it.Detail += "; restart that process: hung handlers keep their permits"
 		} else {

@@ -134,8 +134,17 @@ func (row *Row) describeStart(it *tables.JobRow) {
 // When returns the time that lists show.
 func (row Row) When() time.Time { return cmp.Or(row.FailedAt, row.At) }
 
-// IsCancelling reports whether row is a run that has been cancelled, and still compensates or waits for its children.
-func (row Row) IsCancelling() bool { return row.IsRun && row.IsEnding && row.FinishedAt.IsZero() }
+// Phase returns what lists add to the state of a run, or "". A run is cancelling while it still compensates or waits for
+// its children.
+func (row Row) Phase() string {
+	switch {
+	case row.IsRun && row.IsEnding && row.FinishedAt.IsZero():
+		return record.Cancelling
+	case row.Step.State == record.StepWaiting:
+		return record.WaitingForWorker
+	}
+	return ""
+}
 
 // NoteAttempt sets BeganAt and Process of a running job, if the note on e has them.
 func (row *Row) NoteAttempt(e *store.InboxEntry) {

@@ -5,6 +5,7 @@ import (
 	"fmt"
 
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
+	"github.com/quorate/quorate/actor/fleet/internal/report/standing"
 	"github.com/quorate/quorate/actor/fleet/internal/tables"
 	"github.com/quorate/quorate/store"
 )
@@ -12,11 +13,14 @@ import (
 // mostStranded is how many waiting events are read, which is as many as the fleet's status counts.
 const mostStranded = 5000
 
-// Stranded finds the runs of one list that wait for other code. Its zero value is ready for use, and reads the database
-// at most once.
-type Stranded struct{ reasons map[string]string }
+// Stranded finds the runs of one list that wait for other code, or for any worker. Its zero value is ready for use, and
+// looks for each at most once.
+type Stranded struct {
+	reasons map[string]string
+	served  standing.Served
+}
 
-// Mark sets [Row.AwaitedCode].
+// Mark sets [Row.AwaitedCode], and corrects [Row.Step].
 func (st *Stranded) Mark(ctx context.Context, s *store.Store, row *Row) error {
 	if !row.IsRun {
 		return nil
@@ -34,5 +38,6 @@ func (st *Stranded) Mark(ctx context.Context, s *store.Store, row *Row) error {
 		}
 	}
 	row.AwaitedCode = st.reasons[row.ID]
-	return nil
+	st.served.Store = s
+	return st.served.CorrectStep(ctx, row.Definition, &row.Step)
 }

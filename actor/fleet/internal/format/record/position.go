@@ -33,6 +33,9 @@ var StepStates = []StepState{StepParked, StepHung, StepRetrying, StepRunning, St
 // StepWaiting is what operators see of a running step whose workflow has no worker. It is never stored.
 const StepWaiting StepState = "waiting"
 
+// WaitingForWorker is how pages and commands say that of a run.
+const WaitingForWorker = "waiting for a worker"
+
 // Stored returns the state by which a filter finds a run.
 func (s StepState) Stored() StepState {
 	if s == StepWaiting {

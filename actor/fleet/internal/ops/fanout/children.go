@@ -84,10 +84,14 @@ func readAwaited(ctx context.Context, s *store.Store, parent *store.Execution, b
 	return awaited[:min(len(awaited), bound)], len(awaited) > bound, nil
 }
 
-// markStates gives the children that are queued for the store the states that other lists display.
+// markStates gives the children the states that other lists display.
 func markStates(ctx context.Context, s *store.Store, children []Row) error {
 	var queued []store.Summary
-	for _, child := range children {
+	served := standing.Served{Store: s}
+	for i, child := range children {
+		if err := served.CorrectStep(ctx, child.DefinitionID, &children[i].Standing.At); err != nil {
+			return err
+		}
 		if child.Status == fleet.StatusQueued {
 			queued = append(queued, child.Summary)
 		}

@@ -34,6 +34,8 @@ func (s Standing) String() string {
 	name := strings.ToLower(string(s.Status))
 	if name == "" {
 		return "unreadable"
+	} else if s.Phase == "" && s.At.State == record.StepWaiting {
+		return name + " (" + record.WaitingForWorker + ")"
 	} else if s.Phase == "" || s.Phase == name {
 		return name
 	} else if s.Status == fleet.StatusQueued && jobrows.State(s.Phase).IsOpen() {
@@ -59,12 +61,10 @@ func (s Standing) State() string {
 // Step returns the step with its state, as in "charge (retrying, 22 attempts left)", or "".
 func (s Standing) Step() string {
 	switch at := s.At; {
-	case at.Step == "", at.State == record.StepFailed, at.State == record.StepSuspended:
+	case at.Step == "", at.State == record.StepFailed, at.State == record.StepSuspended, at.State == record.StepWaiting:
 		return at.Step
 	case at.State == record.StepRetrying:
 		return at.Step + " (retrying, " + words.Number(store.Count{N: at.Left}, "attempt") + " left)"
-	case at.State == record.StepWaiting:
-		return at.Step + " (waiting for a worker)"
 	default:
 		return at.Step + " (" + string(at.State) + ")"
 	}
@@ -117,8 +117,15 @@ func StandingOf(in *fleet.Inspection) (s Standing) {
 		s.Phase = string(stateOfFirstEvents(in))
 	} else if in.Execution != nil && isCancelledRun(in.Execution) {
 		s.Phase = record.Cancelling
+	} else if in.Journal != nil && slices.ContainsFunc(in.Journal.Entries, waitsForWorker) {
+		s.At.State = record.StepWaiting
 	}
 	return s
+}
+
+func waitsForWorker(e fleet.JournalEntry) bool {
+	kind := runlog.Kind(e.Kind)
+	return (kind == runlog.Step || kind == runlog.Undo) && e.State == string(runlog.Waiting)
 }
 
 // stateOfFirstEvents is what [jobrows.FirstEventsAt] puts first, or "".

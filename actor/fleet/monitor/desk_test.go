@@ -12,7 +12,6 @@ import (
 	"regexp"
 	"slices"
 	"strings"
-	"sync/atomic"
 	"testing"
 	"time"
 
@@ -186,19 +185,6 @@ func defineAccount(f *fleet.Fleet, name string) {
 	})
 }
 
-// defineHanging defines a job whose first attempt ignores its timeout, and ends only with the second.
-func defineHanging(f *fleet.Fleet, name string) {
-	var attempts atomic.Int32
-	retried := make(chan struct{})
-	fleet.Job(f, name, func(context.Context, letter) (string, error) {
-		if attempts.Add(1) == 2 {
-			close(retried)
-		}
-		<-retried
-		return "", nil
-	}, fleet.WithTimeout(time.Second))
-}
-
 var (
 	parkedJob    = subject{jobWith(), starting("no route", "parked")}
 	doneJob      = subject{jobWith(fleet.WithHistory(5)), starting("", "done")}
@@ -219,7 +205,14 @@ var (
 		harness.ByHand(d.t, d.worker, `UPDATE quorate_history SET execution_id='`+name+`' WHERE execution_id='aside'`)
 		d.await("?id="+name, "no longer kept")
 	})
-	hungJob = subject{defineHanging, func(d *desk, name string) {
+	// hungJob has a worker of its own, since its function needs the test, whose end releases it.
+	hungJob = subject{func(f *fleet.Fleet, _ string) { doneJob.define(f, "idle") }, func(d *desk, name string) {
+		worker := harness.Open(d.t, d.eng)
+		fleet.Job(worker, name, func(context.Context, letter) (string, error) {
+			<-d.t.Context().Done()
+			return "", nil
+		}, fleet.WithTimeout(time.Second))
+		harness.Run(d.t, worker)
 		d.send(name, name, fleet.Start, confidential)
 		d.await("?", "ignores its timeout")
 	}}

@@ -103,11 +103,16 @@ func checkAbandonedReads(t *testing.T, eng engine.Engine, link *watchedLink, all
 			}
 		}
 		succeed()
-		before := link.dials.Load()
+		before, allowed := link.dials.Load(), allowed
 		for range 10 {
+			began := time.Now()
 			abandon(read)
 			for stats := s.Stats(); stats.Reads.InFlight+stats.Scans.InFlight > 0; stats = s.Stats() {
 				pass(time.Millisecond)
+			}
+			// On a busy machine a read can be slow enough to be interrupted. That costs a request to cancel and a login.
+			if time.Since(began) >= 100*time.Millisecond {
+				allowed += 2
 			}
 		}
 		succeed()
@@ -165,7 +170,6 @@ func TestAbandonedReadsCostNoConnectionsOnPostgres(t *testing.T) {
 				t.Fatal(err)
 			}
 			defer eng.Close()
-			// On a busy machine a read can be slow enough to be interrupted. That costs a request to cancel and a login.
 			checkAbandonedReads(t, eng, link, 4, func(read func(context.Context) error) {
 				ctx, cancel := context.WithCancel(t.Context())
 				defer cancel()

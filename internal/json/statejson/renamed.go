@@ -177,12 +177,20 @@ func (c fields) checkSuits(root reflect.Type) error {
 	for _, lost := range c.lost {
 		for _, f := range c.absent {
 			isUnrelated := c.from.IsResult && f.OmitZero
-			if !isUnrelated && c.isNew(f) && strictjson.UnmarshalWithin(f.Type, lost.value, reflect.New(f.Type.Type).Interface()) == nil {
-				return fmt.Errorf("the value does not fit %s: it has %s but no %s; if that is no new name for it, %s", root, c.prefix+lost.name, c.prefix+f.Name, cure)
+			if !isUnrelated && c.isNew(f) && suits(lost.value, f.Type) {
+				return fmt.Errorf("the value does not fit %s: it has %s but no %s; if that is no new name for it, %s; if it is, restore the JSON name with a struct tag", root, c.prefix+lost.name, c.prefix+f.Name, cure)
 			}
 		}
 	}
 	return nil
+}
+
+// suits reports whether t would take a value. Any object decodes into any struct, so they must have a field in common.
+func suits(value string, t *jsontype.Type) bool {
+	if strictjson.UnmarshalWithin(t, value, reflect.New(t.Type).Interface()) != nil {
+		return false
+	}
+	return !isStruct(t.Deref()) || compareFields(value, place{t: t.Deref()}, Origin{}).found > 0
 }
 
 func hasData(value string) bool {

@@ -113,6 +113,28 @@ func TestChangesThatAreNoRenamesPass(t *testing.T) {
 	}
 }
 
+func TestAStructIsRenamedOnlyToOneWithSomeOfItsFields(t *testing.T) {
+	type (
+		address     struct{ Street, Zip string }
+		card        struct{ Last4 string }
+		withAddress struct {
+			ID      int
+			Address address
+		}
+		with[T any] struct {
+			ID    int
+			Other *T
+		}
+	)
+	stored := withAddress{1, address{"Storgata 1", "0155"}}
+	if err := checkAs[with[card]](t, stored); err != nil {
+		t.Errorf("replaced: %v", err)
+	}
+	if err := checkAs[with[struct{ Zip string }]](t, stored); err == nil || !strings.Contains(err.Error(), "struct tag") {
+		t.Errorf("renamed: %v", err)
+	}
+}
+
 // Shapes are stored, so their digests must not change.
 func TestStoredShapes(t *testing.T) {
 	for want, value := range map[Shape]any{

@@ -301,27 +301,26 @@ func TestACheckpointWithARenamedFieldParksItsJob(t *testing.T) {
 		quote struct {
 			To     string
 			Amount int
+			Tip    int `json:",omitempty"`
 		}
 		renamed struct {
 			To    string
-			Cents int `json:",omitzero"`
+			Cents int
 		}
 		added struct {
 			To            string
 			Amount, Cents int
 		}
-		removed struct{ To string }
-		// Go 1.27 writes the keys of Rest beside Cents.
-		open struct {
-			Cents int            `json:",omitempty"`
-			Rest  map[string]int `json:",embed"`
+		removed struct {
+			To  string
+			Tip int `json:",omitempty"`
 		}
 	)
 	fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {
 		var log harness.Lines
 		job := fleet.Job(f.Fleet, "pay", func(ctx context.Context, change string) (none struct{}, err error) {
 			if fleet.Current(ctx).Attempt == 1 {
-				return none, errors.Join(memoOf(ctx, "quote", quote{"ann", 70}), errors.New("down"))
+				return none, errors.Join(memoOf(ctx, "quote", quote{To: "ann", Amount: 70}), errors.New("down"))
 			}
 			switch change {
 			case "memo":
@@ -332,20 +331,18 @@ func TestACheckpointWithARenamedFieldParksItsJob(t *testing.T) {
 				err = memoOf(ctx, "quote", added{})
 			case "removed":
 				err = memoOf(ctx, "quote", removed{})
-			case "open":
-				err = memoOf(ctx, "other", open{Rest: map[string]int{"Amount": 70}})
 			}
 			if err == nil {
 				log.Add(change)
 			}
 			return none, err
 		})
-		for _, change := range []string{"memo", "recall", "added", "removed", "open"} {
+		for _, change := range []string{"memo", "recall", "added", "removed"} {
 			_, err := job.Send(t.Context(), change, change).Await(t.Context())
 			must(t, err)
 			f.Advance(time.Minute)
 		}
-		log.Want(t, "added", "removed", "open")
+		log.Want(t, "added", "removed")
 		for _, id := range []string{"memo", "recall"} {
 			harness.TheParked(t, f, id, `checkpoint "quote"`, "it has Amount but no Cents")
 		}

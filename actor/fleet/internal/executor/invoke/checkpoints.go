@@ -464,15 +464,11 @@ func DecodeCheckpoint[T any](name, text string) (T, error) {
 		err = fmt.Errorf("the stored value does not fit %s: %w", reflect.TypeFor[T](), err)
 		return zero, CheckpointError(name, fault.Permanent(err))
 	}
-	// No shape is stored with a checkpoint, so any absent field counts as new.
-	renamed := statejson.CheckRenamed(compact.String(), reflect.TypeFor[T](), statejson.Origin{Shape: statejson.Plain})
-	if renamed == nil {
-		return value, nil
+	// No shape is stored with a checkpoint, so only a rename to a field that JSON always writes is noticed.
+	if err := statejson.CheckRenamed(compact.String(), reflect.TypeFor[T](), statejson.Origin{IsResult: true}); err != nil {
+		return zero, CheckpointError(name, fault.Permanent(err))
 	}
-	if again, _ := EncodeCheckpoint(value); again == compact.String() { // an embedded map has taken the unknown keys
-		return value, nil
-	}
-	return zero, CheckpointError(name, fault.Permanent(renamed))
+	return value, nil
 }
 
 // CheckpointError adds the checkpoint's name to err.

@@ -44,7 +44,7 @@ const (
 )
 
 // Hold reserves an event's place in the queue. It returns nil if the event is invalid, the queue is
-// full, or an earlier send to its execution is pending. Otherwise the caller must call Release or Refuse.
+// full, or an earlier send to its execution is pending. Otherwise the caller must call Release.
 func (b bridge) Hold(ctx context.Context, e store.Send) *heldSend {
 	s := b.s
 	w, err := s.st.PrepareSend(e)
@@ -142,12 +142,6 @@ func (h *heldSend) Release() {
 	case was == holding:
 		queue.Release(&h.write.ticket)
 	}
-}
-
-// Refuse fails the send with err instead of releasing it. It must not be called after Commit.
-func (h *heldSend) Refuse(err error) {
-	h.write.queue.internals.Remove(&h.write.ticket)
-	h.resolveWrite(err, nil)
 }
 
 // resolveWrite receives the send's outcome. While a commit is running or has replaced the send, that outcome

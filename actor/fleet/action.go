@@ -228,9 +228,7 @@ func (f *Fleet) do(ctx context.Context, a Action, it store.Summary, q *queued.Ex
 		if err := f.control.CheckCancellation(ctx, it.ID); err != nil {
 			return err
 		}
-		return overtime.Submit(ctx, func() *actor.DoneFuture {
-			return f.process.SendUrgent(ctx, it.DefinitionID, it.ID, record.CancelKind, nil)
-		})
+		return overtime.Submit(ctx, func() *actor.DoneFuture { return f.Cancel(ctx, it.DefinitionID, it.ID) })
 	case ActionTerminate:
 		return f.Terminate(ctx, it.ID)
 	case ActionSuspend:

@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"github.com/quorate/quorate/actor"
+	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/actor/fleet/internal/report/overtime"
 	"github.com/quorate/quorate/internal/base/names"
 	"github.com/quorate/quorate/store"
@@ -20,8 +21,7 @@ import (
 // its children are cancelled. If the execution does not exist and no event is waiting to create it, the
 // request has no effect and the worker logs the id.
 //
-// Cancelling needs a worker. A process that has not registered the definition therefore reads the execution first,
-// and fails with [store.ErrConflict] if it is a typed record that no worker handles.
+// A typed record has no worker, so a request to cancel one waits until you discard it or terminate the record.
 //
 // Cancelling a parked workflow run makes it run its compensations and end, with two exceptions:
 //
@@ -35,7 +35,7 @@ import (
 // a deadline. Unlike Cancel, it waits for earlier events, for a run's executing steps, and for a parked run
 // to be retried. With [WithReuse], it may cancel a later run at the same id.
 func (f *Fleet) Cancel(ctx context.Context, definition, id string) *actor.DoneFuture {
-	return f.control.RequestCancellation(ctx, definition, id)
+	return f.process.SendUrgent(ctx, definition, id, record.CancelKind, nil)
 }
 
 // Terminate ends an execution immediately, without running its cancellation handler or compensations. A

@@ -57,21 +57,9 @@ func (p *Process) Trace(ctx context.Context, e *store.Event) {
 
 // Send sends one of the fleet's own events. at is its due time and once its key. Both may be zero.
 func (p *Process) Send(ctx context.Context, at time.Time, once, definition, id, kind string, data any) *actor.DoneFuture {
-	s, err := p.Prepare(ctx, at, definition, id, kind, data)
-	if err != nil {
-		return p.Store.RejectSend(ctx, err)
-	}
-	if once != "" {
-		return p.Store.SendOnce(ctx, once, s)
-	}
-	return p.Store.Send(ctx, s)
-}
-
-// Prepare returns what [Process.Send] sends.
-func (p *Process) Prepare(ctx context.Context, at time.Time, definition, id, kind string, data any) (store.Send, error) {
 	s, err := NewSend(definition, id, kind, data)
 	if err != nil {
-		return s, err
+		return p.Store.RejectSend(ctx, err)
 	}
 	s.At = at
 	if kind == record.CancelKind { // Of the kinds sent here, only a request to cancel reaches the application's code.
@@ -79,7 +67,10 @@ func (p *Process) Prepare(ctx context.Context, at time.Time, definition, id, kin
 		p.AskForSnapshot(&s)
 	}
 	p.Trace(ctx, &s.Event)
-	return s, nil
+	if once != "" {
+		return p.Store.SendOnce(ctx, once, s)
+	}
+	return p.Store.Send(ctx, s)
 }
 
 // AskForTransaction prepares an event for the application's transaction. It must be the last change to the event: see

@@ -112,34 +112,3 @@ func TestActionsThatNeedAWorkerRefuseARecord(t *testing.T) {
 		must(t, f.Suspend(t.Context(), "shared/1"))
 	})
 }
-
-func TestCancelRefusesARecordAndKeepsItsPlaceAmongSends(t *testing.T) {
-	harness.InMemory(t, func(t *testing.T, eng engine.Engine) {
-		ctx, f := t.Context(), harness.Open(t, eng)
-		_, err := actor.RecordsOf[none](f.Store(), "invoice").Upsert(ctx, "record", func(*none, *store.Commit) error { return nil }).Await(ctx)
-		must(t, err)
-
-		_, err = f.Cancel(ctx, "invoice", "record").Await(ctx)
-		wantRefusal(t, err, "is a record")
-		if n := harness.Count(t, f, "quorate_inbox"); n > 0 || !errors.Is(err, engine.ErrNotApplied) {
-			t.Errorf("%d events are stored, and the error is %v", n, err)
-		}
-		_, err = f.Send(ctx, "invoice", "record", "pay", nil).Await(ctx)
-		must(t, err)
-
-		// A request is accepted when Cancel returns, so neither its context nor Close takes it back.
-		brief, end := context.WithCancel(ctx)
-		cancelled := f.Cancel(brief, "order", "a")
-		end()
-		sent := f.Send(ctx, "order", "a", "open", nil)
-		must(t, f.Close(ctx))
-		for _, future := range []*actor.DoneFuture{cancelled, sent} {
-			_, err := future.Await(ctx)
-			must(t, err)
-		}
-		inOrder := "quorate_inbox a,quorate_inbox b WHERE a.event LIKE '%fleet:cancel%' AND b.execution_id='a' AND a.seq<b.seq"
-		if harness.Count(t, harness.Open(t, eng), inOrder) != 1 {
-			t.Error("the request is not stored before the event that was sent after it")
-		}
-	})
-}

@@ -40,7 +40,8 @@ func (f *Fleet) Cancel(ctx context.Context, definition, id string) *actor.DoneFu
 
 // Terminate ends an execution immediately, without running its cancellation handler or compensations. A
 // handler that is still running can no longer commit. The execution's children are cancelled, and its parent
-// is notified. A finished execution is left unchanged.
+// is notified. A typed record loses its timers, so [store.Store.DueTimers] no longer returns them. A finished
+// execution is left unchanged.
 //
 // Terminate also works while the execution's first event is waiting, running or parked. It blocks until the
 // change is stored, and returns the same errors as [actor.Store.Update].

@@ -62,6 +62,12 @@ func (t StoreQueues) TimersOf(ctx context.Context, id string) (timers []StoreTim
 	return each(rows[:min(len(rows), mostQueued)], storeTimerIn), len(rows) > mostQueued, err
 }
 
+// TimerPathsOf returns the paths of all timers of an execution.
+func (t StoreQueues) TimerPathsOf(ctx context.Context, id string) ([]string, error) {
+	rows, err := query.Rows(ctx, t.Store, "store timers", `SELECT path AS path FROM timers WHERE execution_id=?`, engine.Text(id))
+	return each(rows, func(row query.Row) string { return row.Text(0) }), err
+}
+
 func storeTimerIn(row query.Row) StoreTimer {
 	// Another service may store any number, but JSON only has the years up to 9999.
 	const endOfYear9999 = 253402300799

@@ -212,6 +212,7 @@ func (o Operator) apply(ctx context.Context, x *store.Execution, in lifecycle.In
 		isRecord := record.IsTypedRecord(x)
 		o.terminate(ctx, s, first)
 		if isRecord {
+			s.Check(o.cancelTimersOfRecord(ctx, s))
 			hasTaken, err := o.takeRequestsToRecord(ctx, s)
 			s.Check(err)
 			if hasTaken { // A wake event would stay in their place.

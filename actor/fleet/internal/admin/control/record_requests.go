@@ -5,6 +5,7 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet/internal/effects"
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
+	"github.com/quorate/quorate/actor/fleet/internal/tables"
 	"github.com/quorate/quorate/store"
 )
 
@@ -23,4 +24,14 @@ func (o Operator) takeRequestsToRecord(ctx context.Context, s *effects.Step) (ha
 		return false
 	})
 	return hasTaken, err
+}
+
+// cancelTimersOfRecord lets the commit that ends a typed record remove its timers. The application fires those, and
+// DueTimers does not look at the record's status.
+func (o Operator) cancelTimersOfRecord(ctx context.Context, s *effects.Step) error {
+	paths, err := tables.StoreQueues{Store: o.Store.Sync()}.TimerPathsOf(ctx, s.ID)
+	for _, path := range paths {
+		s.Commit.Timers = append(s.Commit.Timers, store.CancelTimer(path))
+	}
+	return err
 }

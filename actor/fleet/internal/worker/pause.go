@@ -31,6 +31,7 @@ func (w *worker) serveUnlessPaused(ctx context.Context, serve func(context.Conte
 			if hasPrevious && previous.isPaused == isPaused {
 				continue
 			}
+			d.isPaused.Store(isPaused)
 			if hasPrevious {
 				previous.stop(errPaused)
 			}

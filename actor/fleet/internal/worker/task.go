@@ -228,9 +228,10 @@ func (t *task) Recall(e store.InboxEntry) error {
 // owner also finds out by polling.
 func (t *task) TellOwner(removedSeqs []int64) {
 	// A task that is not a guest has handed its slot over. If that was because this process is stopping, there may be
-	// no next owner. The wake event would then stay in the inbox and be reported as late, so none is sent.
+	// no next owner. A paused definition has no owners either. The wake event would then stay in the inbox and be
+	// reported as late, so none is sent.
 	mayHaveNoOwner := !t.invoker.Scheduled.Guest && t.w.env.Stopping.Err() != nil
-	if mayHaveNoOwner {
+	if mayHaveNoOwner || t.def.isPaused.Load() {
 		return
 	}
 	wake := record.Wake{Discarded: removedSeqs, Handled: true}

@@ -62,6 +62,7 @@ type Definition struct {
 	profileLabels context.Context                                // carries the pprof labels for the definition's tasks
 	slotLeases    [store.Slots]atomic.Pointer[coordination.Slot] // by slot number; nil if this process does not own the slot
 	servedBy      atomic.Pointer[worker]                         // the worker that is running the definition, or nil
+	isPaused      atomic.Bool                                    // as far as this process knows
 }
 
 // HasHandler reports whether the definition has a handler for a kind of event.

@@ -87,6 +87,11 @@ func withFinishing(ctx context.Context, s *store.Store, q Query, all []Worker) (
 	if len(paused) == 0 || !hidden.Of(s).Searches().Jobs {
 		return all, err
 	}
+	// Attempts finish under the locks of their executions. Those of a killed process expire long before its notes do.
+	mayRun, err := tables.Locks{Store: s}.HasLockedExecutions(ctx)
+	if err != nil || !mayRun {
+		return all, err
+	}
 	attempts, _, err := jobrows.Attempts(ctx, s, paused)
 	for _, a := range attempts {
 		w := Worker{Name: fmt.Sprint(a.Host, ":", a.PID), DefinitionID: a.Definition}

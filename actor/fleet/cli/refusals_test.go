@@ -59,7 +59,10 @@ func TestCommandsSayWhatTheyRefuseAndWhatElseTheyReach(t *testing.T) {
 		{"suspend i", 1, "needs a worker"},
 		{"cancel i", 1, "needs a worker"},
 		{"cancel -definition invoice -yes", 0, "none handles them: 1 record."},
+		{"resume i", 1, "is not suspended"},
+		{"resume -definition invoice -yes", 0, "none handles them: 1 record."},
 		{"delete i", 1, "quorate erase"},
+		{"delete -definition invoice -yes", 0, "quorate erase"},
 		{"delete s", 0, "Deleted: s, and 2 other jobs with the same id"},
 		{"pause till", 0, "Within 5 seconds no new work starts, and running attempts finish."},
 	} {
@@ -67,6 +70,21 @@ func TestCommandsSayWhatTheyRefuseAndWhatElseTheyReach(t *testing.T) {
 			t.Errorf("quorate %s prints %q, want %q in it", c.line, got, c.want)
 		}
 	}
+}
+
+func TestASuspendedRecordCanBeResumed(t *testing.T) {
+	inShop(t, func(s *shop) {
+		for _, id := range []string{"named", "filtered"} {
+			_, err := actor.RecordsOf[order](s.fleet.Store(), "invoice").Upsert(s.Context(), id, func(_ *order, c *store.Commit) error {
+				c.Execution.Status = store.StatusSuspended
+				return nil
+			}).Await(s.Context())
+			s.must(err)
+		}
+		s.cli("resume named", "Resumed: named")
+		s.cli("resume -definition invoice", "Resumed: 1 execution")
+		s.has(0, store.StatusSuspended)
+	})
 }
 
 // saveAsHandler stores an execution with its time of creation, as a handler does. Without that time, it is a typed record.

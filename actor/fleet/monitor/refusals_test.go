@@ -96,7 +96,7 @@ func TestARecordHasNoButtonsThatNeedAWorker(t *testing.T) {
 		harness.Must(t, err)
 
 		wantsNoButton(t, v.get("?id=i"), "suspend", "cancel", "send")
-		wants(t, v.get("?id=i"), "No worker handles this record")
+		wants(t, v.get("?id=i"), "No worker handles this record", "a message would wait")
 		for _, list := range []string{"", "&definition=invoice", "&prefix=i"} {
 			page := v.get("?view=executions" + list)
 			wantsNoButton(t, page, "mend", "restart", "suspend", "resume", "cancel", "send")

@@ -3,6 +3,7 @@ package selection
 import (
 	"context"
 	"errors"
+	"fmt"
 	"maps"
 	"slices"
 
@@ -19,14 +20,23 @@ import (
 // This file finds out, before an operator is asked, what an action would refuse, and what else it would reach.
 
 // needsWorker has the actions that have no effect on a typed record, with the word for what they do.
-var needsWorker = map[fleet.Action]string{fleet.ActionCancel: "cancelled", fleet.ActionSuspend: "suspended"}
+var needsWorker = map[fleet.Action]string{fleet.ActionCancel: "cancelled", fleet.ActionSuspend: "suspended", fleet.ActionResume: "resumed"}
+
+// liftsSuspension reports whether an action changes the status of x, for which it needs no worker.
+func liftsSuspension(a fleet.Action, x *store.Execution) bool {
+	return a == fleet.ActionResume && x.Status == store.StatusSuspended
+}
 
 // refusalOfRecord returns why an action would have no effect on x, or nil. x may be nil.
 func refusalOfRecord(ctx context.Context, f *fleet.Fleet, a fleet.Action, x *store.Execution) (refusal, err error) {
-	if x == nil || needsWorker[a] == "" {
+	if x == nil || needsWorker[a] == "" || liftsSuspension(a, x) {
 		return nil, nil
 	}
-	return hidden.Of(f).Operator().RefuseRecord(ctx, x, needsWorker[a])
+	refusal, err = hidden.Of(f).Operator().RefuseRecord(ctx, x, needsWorker[a])
+	if refusal != nil && a == fleet.ActionResume {
+		refusal = fmt.Errorf("%q is a record that is not suspended: nothing to resume", x.ID)
+	}
+	return refusal, err
 }
 
 // withoutRecords leaves out the typed records that an action would refuse.
@@ -42,14 +52,15 @@ func (q Executions) withoutRecords(ctx context.Context, f *fleet.Fleet, a fleet.
 			return nil, err
 		}
 		isRecord := err == nil && record.IsTypedRecord(x) && !x.Status.Finished() && x.DefinitionID == list[i].DefinitionID
-		if _, isKnown := refuses[list[i].DefinitionID]; isRecord && !isKnown {
+		mayBeRefused := isRecord && !liftsSuspension(a, x)
+		if _, isKnown := refuses[list[i].DefinitionID]; mayBeRefused && !isKnown {
 			refusal, err := refusalOfRecord(ctx, f, a, x)
 			if err != nil {
 				return nil, err
 			}
 			refuses[x.DefinitionID] = refusal != nil
 		}
-		if !isRecord || !refuses[x.DefinitionID] {
+		if !mayBeRefused || !refuses[x.DefinitionID] {
 			kept = append(kept, list[i])
 		}
 	}
@@ -72,6 +83,16 @@ func (q Executions) HasOnlyRecords(ctx context.Context, f *fleet.Fleet, limit in
 	}
 	served, err := q.withoutRecords(ctx, f, fleet.ActionCancel, slices.Collect(maps.Values(examples)))
 	return len(served) == 0, err
+}
+
+// HasRecords reports whether q selects a typed record that has not finished. As for counts, the status pending marks one.
+func (q Executions) HasRecords(ctx context.Context, f *fleet.Fleet) (bool, error) {
+	if !q.allows(store.StatusPending) {
+		return false, nil
+	}
+	q.Status = []store.Status{store.StatusPending}
+	found, _, err := q.Find(ctx, f, 1)
+	return len(found) > 0, err
 }
 
 // IsNoRecord reports whether the status of a listed execution is not that of an unfinished typed record.

@@ -39,6 +39,9 @@ func TestErrorsThatDifferInALaterLineHaveTheirOwnRows(t *testing.T) {
 					}
 					wants(t, p.question(fieldsOf(rows[i])), fmt.Sprintf("Retry %d ", 3-i))
 				}
+				for _, page := range []string{p.get(links(rows[1])[0]), p.question(fieldsOf(rows[1]))} {
+					wants(t, page, "gw … order # … fraud")
+				}
 			})
 		})
 	}

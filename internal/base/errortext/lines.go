@@ -31,10 +31,16 @@ func WholeKind(text string) string {
 	return strings.Join(kinds, "\n")
 }
 
-// Name returns a short filter that selects the errors with the same [WholeKind] as text, and no others.
+// Name returns a short filter that selects the errors with the same [WholeKind] as text, and no others. Pages show it
+// to say what was selected, so it quotes the later lines too, unless they are long, as a stack is.
 func Name(text string) string {
-	digest := sha256.Sum256([]byte(WholeKind(text)))
-	return fmt.Sprintf("%s [%x]", Shorten(spaced(Kind(text)), briefBytes), digest[:8])
+	kind := WholeKind(text)
+	digest := sha256.Sum256([]byte(kind))
+	quoted := spaced(strings.ReplaceAll(kind, "\n", " … "))
+	if len(quoted) > briefBytes {
+		quoted = spaced(Kind(text))
+	}
+	return fmt.Sprintf("%s [%x]", Shorten(quoted, briefBytes), digest[:8])
 }
 
 func spaced(text string) string { return strings.Join(strings.Fields(text), " ") }

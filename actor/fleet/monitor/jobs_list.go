@@ -131,6 +131,9 @@ func (r *request) listJobs(w http.ResponseWriter) error {
 			return r.goTo(w, l.beside)
 		}
 	}
+	if r.Get("undo") != "" && len(page.Rows) == 0 && q.Cursor == "" && !page.Stopped {
+		r.Hints = append(r.Hints, hint{Text: nothingToUndo})
+	}
 	counts := census.Sum()
 	if q.Definition != "" {
 		counts = census[q.Definition]

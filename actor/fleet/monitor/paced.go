@@ -73,6 +73,14 @@ func (p *paced) Ended() bool {
 	}
 }
 
+// EndedAt returns when it has ended, or zero.
+func (p *paced) EndedAt() time.Time {
+	if p.Ended() {
+		return p.endedAt
+	}
+	return time.Time{}
+}
+
 // Failure returns why it has ended early, or nil.
 func (p *paced) Failure() error {
 	if p.Ended() {

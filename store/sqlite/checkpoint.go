@@ -102,7 +102,9 @@ func (e *Engine) checkpointer() {
 			var err error
 			if c, err = e.openConn(context.Background(), checkpointRole); err != nil {
 				c = nil
-				e.opts.logger.Warn("sqlite: failed to open a connection for checkpoints; the write-ahead log may grow until a retry succeeds", "path", e.path, "error", err)
+				if !e.closing.Load() {
+					e.opts.logger.Warn("sqlite: failed to open a connection for checkpoints; the write-ahead log may grow until a retry succeeds", "path", e.path, "error", err)
+				}
 				k.last.Store(k.pages.Load())
 				continue
 			}

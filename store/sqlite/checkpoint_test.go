@@ -124,3 +124,19 @@ func TestLogHeldByAnother(t *testing.T) {
 		t.Errorf("%d warnings: %s", n, log.String())
 	}
 }
+
+func TestClosingDoesNotWarnOfTheFirstCheckpoint(t *testing.T) {
+	var log strings.Builder
+	e := openKV(t, tempDB(t), WithLogger(slog.New(slog.NewTextHandler(&log, nil))))
+	e.closing.Store(true) // as if Close had begun, but not yet stopped the checkpointer
+	k := &e.checkpoints
+	k.pages.Store(checkpointPages)
+	k.consider()
+	for k.last.Load() == 0 {
+		time.Sleep(time.Millisecond)
+	}
+	if log.Len() > 0 {
+		t.Error(log.String())
+	}
+	e.closing.Store(false)
+}

@@ -171,3 +171,33 @@ func TestOnlyOmitZeroDeclaresAFieldOfAResultNew(t *testing.T) {
 		})
 	}
 }
+
+func TestARestartKeepsTheCheckOfItsInput(t *testing.T) {
+	for name, input := range map[string]any{"typed": payout{"ann", 70}, "foreign": json.RawMessage(`{"Amount":70,"Source":"shop"}`)} {
+		t.Run(name, func(t *testing.T) {
+			fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {
+				flow.Define(f.Fleet, "pay", func(*flow.Run, payout) (int, error) { return 0, fleet.Permanent(errSoldOut) })
+				f.Send("pay", "x", fleet.Start, input)
+				f.Wait()
+				f.Deploy()
+				var p paid
+				pay := func(r *flow.Run, in any) (int, error) {
+					return flow.Do(r, "pay", func(context.Context, string) (int, error) { return 0, p.pay(in) })
+				}
+				if name == "typed" {
+					flow.Define(f.Fleet, "pay", func(r *flow.Run, in payoutRenamed) (int, error) { return pay(r, in) })
+				} else {
+					flow.Define(f.Fleet, "pay", func(r *flow.Run, in payout) (int, error) { return pay(r, in) })
+				}
+				must(t, tryAgain(t, f.Fleet, fleet.ActionRestart))
+				f.Advance(time.Minute)
+				if name == "typed" {
+					p.want(t, "")
+					wantStranded(t, f, "pay", "it has Amount but no Cents")
+				} else {
+					p.want(t, `{"To":"","Amount":70}`)
+				}
+			})
+		})
+	}
+}

@@ -21,7 +21,7 @@ import (
 
 // commitRestart builds and stores the commit that restarts the failed run s.
 func (m Mender) commitRestart(ctx context.Context, s *Subject) error {
-	input, err := record.Pack(s.run.Entries[0].Value)
+	input, err := inputOf(s.run.Entries[0])
 	if err != nil {
 		return err
 	}
@@ -50,6 +50,15 @@ func (m Mender) commitRestart(ctx context.Context, s *Subject) error {
 		return step.Err
 	}
 	return m.Commit(ctx, &step.Commit)
+}
+
+// inputOf returns the payload with which a run began, from the first entry of its journal.
+func inputOf(e *runlog.Entry) (record.Payload, error) {
+	data, err := record.Pack(e.Value)
+	if e.Declared != nil { // The shape is the reader's, and the value has other fields.
+		return record.Payload{Data: data}, err
+	}
+	return record.Payload{Data: data, Shape: e.Shape}, err
 }
 
 // hasEarlierWork reports whether successful work preceded the failed run at its id: earlier runs, or earlier rounds of

@@ -22,10 +22,17 @@ const typedKey = "quorate_typed"
 // onlyPlain is the Meta of most events.
 var onlyPlain, _ = store.ParseObject(`{"` + typedKey + `":"` + string(statejson.Plain) + `"}`)
 
+// loneShape returns the shape in an object that has no other member. It allocates nothing, because every job pays for it.
+func loneShape(o store.Object) (shape statejson.Shape, ok bool) {
+	rest, isMark := strings.CutPrefix(o.Raw(), `{"`+typedKey+`":"`)
+	text, isLast := strings.CutSuffix(rest, `"}`)
+	return statejson.Shape(text), isMark && isLast && !strings.ContainsAny(text, `"\`)
+}
+
 // shapeIn returns the shape in a Meta or History, or "" if there is none.
 func shapeIn(o store.Object) statejson.Shape {
-	if o == onlyPlain { // saves an allocation
-		return statejson.Plain
+	if shape, ok := loneShape(o); ok {
+		return shape
 	}
 	return statejson.Shape(get[string](o, typedKey))
 }

@@ -17,7 +17,7 @@ const rerunMeta = "quorate_rerun_of"
 
 // metaForRerun returns the part of a start's Meta that a done or cancelled job stores together with its input.
 func metaForRerun(meta store.Object) (kept store.Object) {
-	if meta == (store.Object{}) || meta == onlyPlain {
+	if _, isMark := loneShape(meta); isMark || meta == (store.Object{}) {
 		return meta
 	}
 	for _, key := range [...]string{valuesMeta, inboxrow.PriorityKey, CallingRunKey, rerunMeta, typedKey} {

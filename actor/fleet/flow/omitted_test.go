@@ -89,23 +89,8 @@ func TestFieldOfJSONThatARunHasReadIsNotRenamed(t *testing.T) {
 
 func TestStateRenamedToAnOptionalFieldWaits(t *testing.T) {
 	fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {
-		var p paid
-		defineAccount(f, &p, payout{"ann", 70})
-		f.Send("account", "x", "open", nil)
-		f.Deploy()
-		accounts := defineAccount(f, &p, payoutOmitZero{})
-		f.Send("account", "x", "tell", nil)
-		f.Advance(time.Minute)
-		p.want(t, "")
-		wantStranded(t, f, "account", "it has Amount but no Cents")
-		if got, _, err := accounts.Load(t.Context(), "x"); err == nil {
-			t.Errorf("Load gives %+v", got)
-		}
-
-		f.Deploy()
-		defineAccount(f, &p, payoutOmitZero{}).Migrate(1, fleet.RenameField("Amount", "Cents"))
-		f.Advance(time.Minute)
-		p.want(t, `{"To":"ann","Cents":70}`)
+		mend := func(d *fleet.Definition[payoutOmitZero]) { d.Migrate(1, fleet.RenameField("Amount", "Cents")) }
+		renameState(t, f, mend, `{"To":"ann","Cents":70}`)
 	})
 }
 

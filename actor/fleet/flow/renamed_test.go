@@ -268,25 +268,31 @@ func TestRenamedStateWaits(t *testing.T) {
 		`{"To":"ann","Cents":0}`:  func(d *fleet.Definition[payoutRenamed]) { d.RetireFields("Amount") },
 	} {
 		fleets(t, func(t *testing.T, f *fleettest.Fleet) {
-			var p paid
-			defineAccount(f, &p, payout{"ann", 70})
-			f.Send("account", "x", "open", nil)
-			f.Deploy()
-			accounts := defineAccount(f, &p, payoutRenamed{})
-			f.Send("account", "x", "tell", nil)
-			f.Advance(time.Minute)
-			p.want(t, "")
-			wantStranded(t, f, "account", "it has Amount but no Cents")
-			if got, _, err := accounts.Load(t.Context(), "x"); err == nil {
-				t.Errorf("Load gives %+v", got)
-			}
-
-			f.Deploy()
-			mend(defineAccount(f, &p, payoutRenamed{}))
-			f.Advance(time.Minute)
-			p.want(t, want)
+			renameState(t, f, mend, want)
 		})
 	}
+}
+
+// renameState deploys S for a stored payout. The account must wait until mend is applied, and then hold want.
+func renameState[S any](t *testing.T, f *fleettest.Fleet, mend func(*fleet.Definition[S]), want string) {
+	var renamed S
+	var p paid
+	defineAccount(f, &p, payout{"ann", 70})
+	f.Send("account", "x", "open", nil)
+	f.Deploy()
+	accounts := defineAccount(f, &p, renamed)
+	f.Send("account", "x", "tell", nil)
+	f.Advance(time.Minute)
+	p.want(t, "")
+	wantStranded(t, f, "account", "it has Amount but no Cents")
+	if got, _, err := accounts.Load(t.Context(), "x"); err == nil {
+		t.Errorf("Load gives %+v", got)
+	}
+
+	f.Deploy()
+	mend(defineAccount(f, &p, renamed))
+	f.Advance(time.Minute)
+	p.want(t, want)
 }
 
 func TestStateWithAddedAndRemovedFieldsRuns(t *testing.T) {

@@ -21,7 +21,7 @@ type counted struct {
 	age    time.Duration // of the large counts
 	// inexact is why those have stopped early, or nil.
 	inexact error
-	// These are shown beside them.
+	// These counts are shown beside the jobs.
 	records    oncall.Records
 	unattended oncall.Unattended
 }

@@ -33,7 +33,7 @@ var StepStates = []StepState{StepParked, StepHung, StepRetrying, StepRunning, St
 // StepWaiting is what operators see of a running step whose workflow has no worker. It is never stored.
 const StepWaiting StepState = "waiting"
 
-// WaitingForWorker is how pages and commands say that of a run.
+// WaitingForWorker is what pages and commands display for a run in the state [StepWaiting].
 const WaitingForWorker = "waiting for a worker"
 
 // Stored returns the state by which a filter finds a run.

@@ -11,8 +11,8 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// Unattended counts, by workflow, the runs that were executing when their last worker went. They are stored as running,
-// and filters find them so: among the queued ones, a deletion would reach runs that are half done.
+// Unattended counts, by workflow, the runs that were executing when their last worker stopped. They are stored as
+// running, and filters select them as running: if they counted as queued, a deletion would reach runs that are half done.
 type Unattended map[string]store.Count
 
 // CountUnattended reads nothing of a definition that has workers. Of the others it reads the 500 running executions
@@ -56,7 +56,7 @@ func countUnattendedOf(ctx context.Context, served *standing.Served, definition 
 	return n, nil
 }
 
-// Without returns a count of running executions without some that wait. The two were not read at the same instant.
+// Without subtracts the waiting executions from the running ones. It stops at zero, because the counts are read separately.
 func Without(running, waiting store.Count) store.Count {
 	running.N = max(0, running.N-waiting.N)
 	return running

@@ -30,7 +30,8 @@ import (
 //
 // A checkpoint's name can have up to 200 bytes. A result can have up to 1 MiB of JSON, and must decode back to the
 // same value. One event can have up to 10,000 checkpoints, with a total of 16 MiB. Memo returns a [Permanent] error
-// if a limit is exceeded, a name is reused, a stored result cannot be decoded into T, or a field seems renamed.
+// if a limit is exceeded, a name is reused, a stored result cannot be decoded into T, or a field seems renamed. In
+// the last two cases the work is parked even if a run waits for it, so that corrected code can continue it.
 //
 // If Memo fails because the database is unreachable and the handler returns that error, the attempt is not
 // counted.
@@ -50,7 +51,7 @@ func Memo[T any](ctx context.Context, name string, do func(ctx context.Context, 
 	if err != nil {
 		return zero, invoke.CheckpointError(name, err)
 	}
-	text, found, err := cp.Claim(ctx, name)
+	stored, found, err := cp.Claim(ctx, name)
 	if err != nil {
 		return zero, invoke.CheckpointError(name, err)
 	}
@@ -62,14 +63,14 @@ func Memo[T any](ctx context.Context, name string, do func(ctx context.Context, 
 		if err != nil {
 			return zero, err
 		}
-		if text, err = invoke.EncodeCheckpoint(result); err == nil {
-			text, err = cp.SaveResult(within, name, text)
+		if stored, err = invoke.EncodeCheckpoint(result); err == nil {
+			stored, err = cp.SaveResult(within, name, stored)
 		}
 		if err != nil {
 			return zero, invoke.CheckpointError(name, err)
 		}
 	}
-	return invoke.DecodeCheckpoint[T](name, text) // also the first time, so that all attempts see the same
+	return invoke.DecodeCheckpoint[T](name, stored) // also the first time, so that all attempts see the same
 }
 
 // Progress stores a cursor that records how far a job or handler has got, replacing the previous cursor of
@@ -94,9 +95,9 @@ func Progress[T any](ctx context.Context, name string, cursor T) error {
 		return invoke.CheckpointError(name, err)
 	}
 	cursors.RestartTimeout()
-	text, err := invoke.EncodeCheckpoint(cursor)
+	value, err := invoke.EncodeCheckpoint(cursor)
 	if err == nil {
-		err = cursors.SaveCursor(ctx, name, text)
+		err = cursors.SaveCursor(ctx, name, value)
 	}
 	if err != nil {
 		return invoke.CheckpointError(name, err)
@@ -135,14 +136,14 @@ func Recall[T any](ctx context.Context, name string) (value T, found bool, err e
 	if err != nil {
 		return value, false, invoke.CheckpointError(name, err)
 	}
-	text, found, err := cursors.Recall(ctx, name)
+	stored, found, err := cursors.Recall(ctx, name)
 	if err != nil {
 		return value, false, invoke.CheckpointError(name, err)
 	}
 	if !found {
 		return value, false, nil
 	}
-	value, err = invoke.DecodeCheckpoint[T](name, text)
+	value, err = invoke.DecodeCheckpoint[T](name, stored)
 	return value, err == nil, err
 }
 

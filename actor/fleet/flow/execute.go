@@ -354,7 +354,7 @@ func countFailure(e *runlog.Entry, p attempt.Policy, f attempt.Failure) runlog.S
 	case !next.Parked:
 		e.Due = next.RetryAt.UnixMicro()
 		return runlog.Waiting
-	case e.Kind == runlog.Undo, (p.Halt || p.HasDefaultAttempts) && f.Kind != attempt.Permanent:
+	case e.Kind == runlog.Undo, fault.IsBadValue(f.Err), (p.Halt || p.HasDefaultAttempts) && f.Kind != attempt.Permanent:
 		return runlog.Parked
 	}
 	return runlog.Failed

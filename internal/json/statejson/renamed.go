@@ -81,6 +81,19 @@ func Declared(text string, t reflect.Type, shape Shape) []string {
 	return slices.Sorted(maps.Keys(paths))
 }
 
+// ShowsAllFields reports whether text, which t has written, leaves out no field of t.
+func ShowsAllFields(text string, t reflect.Type) bool {
+	if len(ShapeOf(t)) <= len(Plain) {
+		return true
+	}
+	for object, p := range structs(text, t) {
+		if compareFields(object, p, Origin{}).found < len(p.t.Members) {
+			return false
+		}
+	}
+	return true
+}
+
 // structs yields the objects in text that decode into structs.
 func structs(text string, t reflect.Type) iter.Seq2[string, place] {
 	return func(yield func(string, place) bool) {

@@ -13,6 +13,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/data/stream"
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/actor/fleet/internal/rules/requestlog"
+	"github.com/quorate/quorate/internal/json/statejson"
 	"github.com/quorate/quorate/store"
 )
 
@@ -34,6 +35,8 @@ type Bundle struct {
 	// Link is that of a cursor, and Before that of the bundle with its earlier pages, or 0.
 	Link   int64 `json:"link,omitzero"`
 	Before int64 `json:"before,omitzero"`
+	// Shape is that of the checkpoint's type, if its value leaves out a field.
+	Shape statejson.Shape `json:"shape,omitzero"`
 
 	Encoded json.RawMessage   `json:"items"`
 	Items   []requestlog.Item `json:"-"`
@@ -159,6 +162,15 @@ func (s *Shelf) Of(c store.Checkpoint) ([]*Bundle, error) {
 	}
 	slices.Reverse(chain)
 	return chain, nil
+}
+
+// ShapeOf returns the shape in the latest bundle of a checkpoint.
+func (s *Shelf) ShapeOf(c store.Checkpoint) statejson.Shape {
+	chain, _ := s.Of(c) // A broken chain is reported to the code that recalls the cursor.
+	if len(chain) == 0 {
+		return ""
+	}
+	return chain[len(chain)-1].Shape
 }
 
 // OfResult returns the bundle of a result, if it has one. An earlier attempt may have left another, and died before its result.

@@ -3,6 +3,7 @@ package invoke
 import (
 	"context"
 	"math/rand/v2"
+	"sync"
 
 	"github.com/quorate/quorate/actor/fleet/internal/data/bundles"
 	"github.com/quorate/quorate/actor/fleet/internal/data/stream"
@@ -10,6 +11,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/rules/lifecycle"
 	"github.com/quorate/quorate/actor/fleet/internal/rules/requestlog"
 	"github.com/quorate/quorate/internal/base/hidden"
+	"github.com/quorate/quorate/internal/json/statejson"
 	"github.com/quorate/quorate/store"
 )
 
@@ -81,7 +83,7 @@ func (cp *Checkpoints) restoreResultRequests(ctx context.Context, result store.C
 // Recall returns the value of the checkpoint name. If the attempt has not used that name before, Recall also adds the
 // requests that are stored with the checkpoint to the attempt. OnFailure gets none of the failed handler's requests,
 // because those must not take effect.
-func (cp *Checkpoints) Recall(ctx context.Context, name string) (text string, found bool, err error) {
+func (cp *Checkpoints) Recall(ctx context.Context, name string) (_ Value, found bool, err error) {
 	cp.semaphore <- struct{}{}
 	defer func() { <-cp.semaphore }()
 	stored, found := cp.LookUp(name)
@@ -90,7 +92,7 @@ func (cp *Checkpoints) Recall(ctx context.Context, name string) (text string, fo
 	if found && !wasUsedBefore {
 		items, err = cp.requestsOf(stored)
 		if err != nil {
-			return "", false, fault.Permanent(err)
+			return Value{}, false, fault.Permanent(err)
 		}
 	}
 	requestLog, memo := &cp.call.code.requestLog, cp.call.code.memoOf(ctx)
@@ -109,7 +111,7 @@ func (cp *Checkpoints) Recall(ctx context.Context, name string) (text string, fo
 	case !found && !cp.isOnFailure():
 		requestLog.Miss(name, memo)
 	}
-	return stored.Value, found, nil
+	return cp.valueOf(stored), found, nil
 }
 
 // requestsOf returns the requests that are stored with c. OnFailure and the ordinary handler each get only their own.
@@ -126,43 +128,51 @@ func (cp *Checkpoints) requestsOf(c store.Checkpoint) (items []requestlog.Item, 
 	return items, err
 }
 
-// saveResultRequests stores the requests that the function of the Memo m has made, and reports whether there were any.
-// name and text are the Memo's name and result. The bundle contains a digest of text, by which the result finds it.
-func (cp *Checkpoints) saveResultRequests(m *requestlog.Memo, name, text string) (hasRequests bool, err error) {
-	items, err := cp.call.code.requestLog.Keep(m)
-	if err != nil {
-		return false, err
+// saveWithBundle stores v as the result of the Memo name, and a bundle if the result needs one. items are the requests
+// that the Memo's function has made. It returns the same as [Checkpoints.save].
+func (cp *Checkpoints) saveWithBundle(name string, v Value, items []requestlog.Item) (winner store.Checkpoint, err error) {
+	saveBundle := func() error {
+		return cp.saveBundle(&bundles.Bundle{Name: name, Digest: bundles.DigestOf(v.Text), Shape: v.Shape, Items: items})
 	}
 	cp.mu.Lock()
 	// An earlier attempt may have stored a bundle and died before storing its result. If this attempt has the same
 	// result, that result would find the orphaned bundle. A newer bundle has to supersede it, even an empty one.
 	hasOrphan := len(cp.shelf.ByName[name]) > 0
 	cp.mu.Unlock()
-	hasRequests = len(items) > 0
-	if !hasRequests && !hasOrphan {
-		return false, nil
+	switch {
+	case len(items) > 0, hasOrphan:
+		if err := saveBundle(); err != nil {
+			return winner, err
+		}
+	// A result without its shape is only checked more strictly. So it need not wait for this bundle, nor fail with it.
+	case v.Shape != "":
+		var writing sync.WaitGroup
+		writing.Go(func() { _ = saveBundle() })
+		defer writing.Wait()
 	}
-	return hasRequests, cp.saveBundle(&bundles.Bundle{Name: name, Digest: bundles.DigestOf(text), Items: items})
+	return cp.save(store.Checkpoint{Name: name, Value: v.Text})
 }
 
 // saveCursorRequests stores page, the requests made since the previous save of the cursor name, as a bundle. It returns
 // the link that the new cursor must contain. oldCursor is the stored cursor that the new one will replace, or the zero
-// value. The caller holds cp.semaphore.
-func (cp *Checkpoints) saveCursorRequests(oldCursor store.Checkpoint, name string, page []requestlog.Item) (link int64, err error) {
+// value, and shape is the [Value.Shape] of the new one. The caller holds cp.semaphore.
+func (cp *Checkpoints) saveCursorRequests(oldCursor store.Checkpoint, name string, shape statejson.Shape, page []requestlog.Item) (link int64, err error) {
 	previousLink := cp.cursorLinks[name]
 	// Make sure that the name has an entry. That marks it as used, so a later Recall restores nothing.
 	cp.cursorLinks[name] = previousLink
-	// An empty page needs no bundle, unless oldCursor has a higher link. The link is the high part of a revision, so a
-	// cursor with a lower link could not replace oldCursor.
+	hasNewShape := shape != "" && shape != cp.valueOf(oldCursor).Shape
+	// Otherwise an empty page needs no bundle, unless oldCursor has a higher link. The link is the high part of a
+	// revision, so a cursor with a lower link could not replace oldCursor.
 	storedLink := bundles.LinkOf(oldCursor.Revision)
-	if len(page) == 0 && previousLink >= storedLink {
+	if !hasNewShape && len(page) == 0 && previousLink >= storedLink {
 		return previousLink, nil
 	}
 	link = cp.newLink(storedLink)
-	if err := cp.saveBundle(&bundles.Bundle{Name: name, Link: link, Before: previousLink, Items: page}); err != nil {
+	if err := cp.saveBundle(&bundles.Bundle{Name: name, Link: link, Before: previousLink, Shape: shape, Items: page}); err != nil {
 		return 0, err
 	}
 	cp.cursorLinks[name] = link
+	cp.noteShape(name, shape)
 	cp.call.code.requestLog.Stored(name) // The request log leaves these requests out of the next page.
 	return link, nil
 }

@@ -1,12 +1,9 @@
 package invoke
 
 import (
-	"bytes"
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
-	"reflect"
 	"strings"
 	"sync"
 
@@ -17,7 +14,6 @@ import (
 	"github.com/quorate/quorate/internal/base/names"
 	"github.com/quorate/quorate/internal/base/retry"
 	"github.com/quorate/quorate/internal/json/statejson"
-	"github.com/quorate/quorate/internal/json/strictjson"
 	"github.com/quorate/quorate/store"
 )
 
@@ -64,6 +60,7 @@ type Checkpoints struct {
 
 	mu          sync.Mutex
 	stored      map[string]store.Checkpoint // the checkpoints by name; nil until they are loaded
+	shapes      map[string]statejson.Shape  // the shapes that are stored with the checkpoints: see [Value]
 	claimed     map[string]bool             // the names that Memo has used in this attempt
 	sizes       map[string]int              // the size of each checkpoint that is stored or being stored
 	totalBytes  int                         // the sum of sizes
@@ -116,6 +113,7 @@ func (cp *Checkpoints) load() error {
 		return err
 	}
 	cp.stored = make(map[string]store.Checkpoint)
+	cp.shapes = make(map[string]statejson.Shape)
 	cp.claimed = make(map[string]bool)
 	cp.sizes = make(map[string]int)
 	cp.cursorLinks = make(map[string]int64)
@@ -123,6 +121,7 @@ func (cp *Checkpoints) load() error {
 	cp.shelf = shelf
 	for _, c := range rows {
 		cp.noteStored(c)
+		cp.noteShape(c.Name, shelf.ShapeOf(c))
 	}
 	// Before any checkpoint is used, the request log must know all requests that earlier attempts have stored, and how
 	// often their cursors have moved.
@@ -202,14 +201,30 @@ func (cp *Checkpoints) noteStored(c store.Checkpoint) {
 	cp.resize(c.Name, len(c.Value))
 }
 
+// noteShape records in memory the shape that is stored with the checkpoint name.
+func (cp *Checkpoints) noteShape(name string, shape statejson.Shape) {
+	cp.mu.Lock()
+	defer cp.mu.Unlock()
+	cp.shapes[name] = shape
+}
+
+// valueOf returns the value of the stored checkpoint c.
+func (cp *Checkpoints) valueOf(c store.Checkpoint) Value {
+	cp.mu.Lock()
+	defer cp.mu.Unlock()
+	return Value{Text: c.Value, Shape: cp.shapes[c.Name]}
+}
+
 // Claim reserves name for one call of fleet.Memo. If a result is stored under the name, Claim returns it, and adds the
 // requests that were stored with it to this attempt. Otherwise the caller may run the Memo's function.
-func (cp *Checkpoints) Claim(ctx context.Context, name string) (text string, found bool, err error) {
-	text, found, err = cp.claim(ctx, name)
-	if found {
-		cp.restoreResultRequests(ctx, store.Checkpoint{Name: name, Value: text})
+func (cp *Checkpoints) Claim(ctx context.Context, name string) (_ Value, found bool, err error) {
+	text, found, err := cp.claim(ctx, name)
+	if !found {
+		return Value{}, false, err
 	}
-	return text, found, err
+	result := store.Checkpoint{Name: name, Value: text}
+	cp.restoreResultRequests(ctx, result)
+	return cp.valueOf(result), true, nil
 }
 
 // claim reserves name for one call of fleet.Memo, and returns the result that is stored under it, if there is one.
@@ -256,56 +271,58 @@ func (cp *Checkpoints) ReleaseUnlessStored(name string) {
 	}
 }
 
-// SaveResult stores text as the result of the Memo name, together with the requests that the Memo's function has made.
+// SaveResult stores v as the result of the Memo name, together with the requests that the Memo's function has made.
 // memoCtx is the context from [Checkpoints.Enter].
 //
 // The first result to be stored wins. If another attempt has stored a different one, SaveResult returns that result,
 // provided that the function has made no requests in this attempt. Otherwise it cancels the task.
-func (cp *Checkpoints) SaveResult(memoCtx context.Context, name, text string) (string, error) {
-	hasRequests, err := cp.saveResultRequests(cp.call.code.memoOf(memoCtx), name, text)
+func (cp *Checkpoints) SaveResult(memoCtx context.Context, name string, v Value) (Value, error) {
+	items, err := cp.call.code.requestLog.Keep(cp.call.code.memoOf(memoCtx))
 	if err != nil {
-		return "", err
+		return Value{}, err
 	}
-	winner, err := cp.save(store.Checkpoint{Name: name, Value: text})
+	winner, err := cp.saveWithBundle(name, v, items)
 	switch {
 	case err != nil:
-		return "", err
+		return Value{}, err
 	case isCursor(winner):
-		return "", errNameMixed
-	case winner.Value == text:
-		return text, nil
+		return Value{}, errNameMixed
+	case winner.Value == v.Text:
+		cp.noteShape(name, v.Shape)
+		return v, nil
 	// Another attempt's result has won, but the step already has the requests that belong to ours. They cannot be taken
 	// back, so a new attempt has to start over.
-	case hasRequests:
+	case len(items) > 0:
 		cp.call.task.Cancel()
-		return "", fault.ErrStopped
+		return Value{}, fault.ErrStopped
 	}
 	return cp.adoptResult(memoCtx, name, winner)
 }
 
 // adoptResult makes this attempt use winner, the result that another attempt has stored for the Memo name, together
 // with the requests that are stored with it. It returns the result's value.
-func (cp *Checkpoints) adoptResult(memoCtx context.Context, name string, winner store.Checkpoint) (string, error) {
+func (cp *Checkpoints) adoptResult(memoCtx context.Context, name string, winner store.Checkpoint) (Value, error) {
 	// The winner's requests may have been stored after this attempt loaded its checkpoints, so they are read again.
 	_, currentShelf, err := cp.read()
 	if err != nil {
 		cp.call.task.Cancel() // The step must not commit without those requests.
-		return "", err
+		return Value{}, err
 	}
 	cp.mu.Lock()
 	cp.shelf.ByName[name] = currentShelf.ByName[name]
 	cp.mu.Unlock()
 	cp.restoreResultRequests(memoCtx, winner)
-	return winner.Value, nil
+	cp.noteShape(name, currentShelf.ShapeOf(winner))
+	return cp.valueOf(winner), nil
 }
 
-// SaveCursor stores text as the cursor name, together with the requests that were made since the previous cursor. A
+// SaveCursor stores v as the cursor name, together with the requests that were made since the previous cursor. A
 // save that does not move the cursor stores no requests: see confirmIfUnmoved. If a later attempt has taken over,
 // SaveCursor cancels the task and fails with fault.ErrStopped.
-func (cp *Checkpoints) SaveCursor(ctx context.Context, name, text string) error {
+func (cp *Checkpoints) SaveCursor(ctx context.Context, name string, v Value) error {
 	cp.semaphore <- struct{}{}
 	defer func() { <-cp.semaphore }()
-	isUnmoved, err := cp.confirmIfUnmoved(name, text)
+	isUnmoved, err := cp.confirmIfUnmoved(name, v.Text)
 	if isUnmoved || err != nil {
 		return err
 	}
@@ -320,7 +337,7 @@ func (cp *Checkpoints) SaveCursor(ctx context.Context, name, text string) error 
 		if found && isResult(last) {
 			return errNameMixed
 		}
-		link, err := cp.saveCursorRequests(last, name, page)
+		link, err := cp.saveCursorRequests(last, name, v.Shape, page)
 		if err != nil {
 			return err
 		}
@@ -330,7 +347,7 @@ func (cp *Checkpoints) SaveCursor(ctx context.Context, name, text string) error 
 		cp.mu.Unlock()
 		// The database replaces a cursor only with one of a higher revision. The revision combines the link to the
 		// cursor's requests with a count of the saves.
-		next := store.Checkpoint{Name: name, Revision: bundles.RevisionOf(link, count), Value: text}
+		next := store.Checkpoint{Name: name, Revision: bundles.RevisionOf(link, count), Value: v.Text}
 		stored, err := cp.save(next)
 		if err != nil {
 			return err
@@ -423,8 +440,8 @@ func (cp *Checkpoints) resize(name string, size int) {
 // in its [Checkpoints], and those of a workflow's step are in the step's [StepEntry].
 type Cursors interface {
 	RestartTimeout()
-	SaveCursor(ctx context.Context, name, text string) error
-	Recall(ctx context.Context, name string) (text string, found bool, err error)
+	SaveCursor(ctx context.Context, name string, v Value) error
+	Recall(ctx context.Context, name string) (v Value, found bool, err error)
 }
 
 // CursorsOf returns the cursors of the handler or workflow step that ctx belongs to, and loads them on first use. name
@@ -441,34 +458,6 @@ func CursorsOf(ctx context.Context, name string) (Cursors, error) {
 	code := CodeOf(ctx)
 	code.cursorsOnce.Do(func() { code.cursors, code.cursorsErr = newStepCursors(code, entry) })
 	return code.cursors, code.cursorsErr
-}
-
-// EncodeCheckpoint encodes value as JSON. It refuses a value that would not decode to the same value again.
-func EncodeCheckpoint[T any](value T) (string, error) {
-	// The codec is made for states, which it merges with the stored one. A checkpoint has nothing to merge with.
-	const nothingStored = "{}"
-	unusedCache := new(string)
-	text, err := statejson.New(reflect.TypeFor[T]()).Encode(nothingStored, unusedCache, &value)
-	return text, fault.Permanent(err)
-}
-
-// DecodeCheckpoint decodes text, the stored value of the checkpoint name.
-func DecodeCheckpoint[T any](name, text string) (T, error) {
-	var value, zero T
-	var compact bytes.Buffer
-	err := json.Compact(&compact, []byte(text)) // Another program may have written the row, with any whitespace.
-	if err == nil {
-		err = strictjson.Unmarshal(compact.String(), &value)
-	}
-	if err != nil {
-		err = fmt.Errorf("the stored value does not fit %s: %w", reflect.TypeFor[T](), err)
-		return zero, CheckpointError(name, fault.Permanent(err))
-	}
-	// No shape is stored with a checkpoint, so only a rename to a field that JSON always writes is noticed.
-	if err := statejson.CheckRenamed(compact.String(), reflect.TypeFor[T](), statejson.Origin{IsResult: true}); err != nil {
-		return zero, CheckpointError(name, fault.Permanent(err))
-	}
-	return value, nil
 }
 
 // CheckpointError adds the checkpoint's name to err.

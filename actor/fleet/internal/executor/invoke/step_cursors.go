@@ -9,6 +9,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/rules/fault"
 	"github.com/quorate/quorate/actor/fleet/internal/rules/requestlog"
 	"github.com/quorate/quorate/internal/base/hidden"
+	"github.com/quorate/quorate/internal/json/statejson"
 	"github.com/quorate/quorate/store"
 )
 
@@ -39,6 +40,8 @@ type cursorRequests struct {
 	// Count orders the saves of all of the step's cursors: each save that moves a cursor gets a higher count.
 	Count int64           `json:"count"`
 	Items json.RawMessage `json:"items,omitempty"`
+	// Shape is the cursor's [Value.Shape].
+	Shape statejson.Shape `json:"shape,omitempty"`
 }
 
 // stepCursors implements [Cursors] for one attempt of a workflow's step. As for a handler, each cursor is stored with
@@ -54,7 +57,7 @@ type stepCursors struct {
 	earlierRequests map[string][]requestlog.Item // the requests that earlier attempts have stored
 	requests        map[string][]requestlog.Item // the requests that this attempt has restored or covered
 	recalled        map[string]bool              // the names that the code has read with Recall
-	oversized       map[string]string            // the values of cursors that stay in memory, because their requests are too large
+	oversized       map[string]Value             // the values of cursors that stay in memory, because their requests are too large
 	cursorCount     int64                        // the highest cursorRequests.Count so far, and at least firstPage
 }
 
@@ -68,7 +71,7 @@ func newStepCursors(code *Code, entry StepEntry) (*stepCursors, error) {
 		earlierRequests: map[string][]requestlog.Item{},
 		requests:        map[string][]requestlog.Item{},
 		recalled:        map[string]bool{},
-		oversized:       map[string]string{},
+		oversized:       map[string]Value{},
 		cursorCount:     firstPage,
 	}
 	if text := entry.Kept(); len(text) > 0 {
@@ -119,7 +122,7 @@ func (*stepCursors) RestartTimeout() {}
 
 // Recall returns the cursor name. If the attempt has not used that name before, Recall also adds the requests that
 // earlier attempts have stored with the cursor to the attempt.
-func (c *stepCursors) Recall(ctx context.Context, name string) (text string, found bool, err error) {
+func (c *stepCursors) Recall(ctx context.Context, name string) (v Value, found bool, err error) {
 	c.semaphore <- struct{}{}
 	defer func() { <-c.semaphore }()
 	requestLog, memo := &c.code.requestLog, c.code.memoOf(ctx)
@@ -130,9 +133,10 @@ func (c *stepCursors) Recall(ctx context.Context, name string) (text string, fou
 	}
 	c.recalled[name] = true
 	// The latest value of an oversized cursor is only in memory.
-	text, found = c.oversized[name]
+	v, found = c.oversized[name]
 	if !found {
-		text, found = c.entry.Cursor(name)
+		v.Text, found = c.entry.Cursor(name)
+		v.Shape = c.stored[name].Shape
 	}
 	// Tell the request log the position from which the code continues. It becomes part of the keys of emitted entries.
 	if found {
@@ -140,16 +144,16 @@ func (c *stepCursors) Recall(ctx context.Context, name string) (text string, fou
 	} else {
 		requestLog.Miss(name, memo)
 	}
-	return text, found, nil
+	return v, found, nil
 }
 
-// SaveCursor stores text as the cursor name, together with the requests of all the work that the cursor lets a retry
+// SaveCursor stores v as the cursor name, together with the requests of all the work that the cursor lets a retry
 // skip. If those requests are too large, it warns, and from then on keeps that cursor only in memory.
-func (c *stepCursors) SaveCursor(ctx context.Context, name, text string) error {
+func (c *stepCursors) SaveCursor(ctx context.Context, name string, v Value) error {
 	c.semaphore <- struct{}{}
 	defer func() { <-c.semaphore }()
-	if c.isUnmoved(name, text) {
-		return c.saveUnmoved(name, text)
+	if c.isUnmoved(name, v.Text) {
+		return c.saveUnmoved(name, v.Text)
 	}
 	t := c.code.Call.task
 	requestLog, memo := &c.code.requestLog, c.code.memoOf(ctx)
@@ -164,10 +168,10 @@ func (c *stepCursors) SaveCursor(ctx context.Context, name, text string) error {
 	c.requests[name] = append(c.requests[name], page...)
 	requestLog.Stored(name) // c.requests has the page now, so the request log leaves it out of the next one.
 	if _, isOversized := c.oversized[name]; isOversized {
-		c.oversized[name] = text
+		c.oversized[name] = v
 		return nil
 	}
-	return c.storeUnlessOversized(name, text, memo)
+	return c.storeUnlessOversized(name, v, memo)
 }
 
 // saveUnmoved writes a cursor again with the requests that are already stored, and adds none. The write fails if the
@@ -180,12 +184,12 @@ func (c *stepCursors) saveUnmoved(name, text string) error {
 	return c.entry.SaveCursor(name, text, encoded)
 }
 
-// storeUnlessOversized stores text as the cursor name in the step's entry, together with c.requests[name]. If the
+// storeUnlessOversized stores v as the cursor name in the step's entry, together with c.requests[name]. If the
 // requests are too large, it warns and keeps the cursor in c.oversized instead. The caller holds c.semaphore.
-func (c *stepCursors) storeUnlessOversized(name, text string, memo *requestlog.Memo) error {
+func (c *stepCursors) storeUnlessOversized(name string, v Value, memo *requestlog.Memo) error {
 	t := c.code.Call.task
 	c.cursorCount++
-	next, encoded, err := c.storedWith(name)
+	next, encoded, err := c.storedWith(name, v.Shape)
 	if err != nil {
 		return fault.Permanent(err)
 	}
@@ -196,10 +200,10 @@ func (c *stepCursors) storeUnlessOversized(name, text string, memo *requestlog.M
 		// from the last stored cursor, which still matches its stored requests.
 		t.Process.Log.Warn("fleet: a step has requested more effects than its cursor can store, so a retry would resume from an earlier cursor; use several steps, or a job",
 			"definition", t.Scheduled.Definition, "execution", t.ID, "step", c.code.stepName, "cursor", name)
-		c.oversized[name] = text
+		c.oversized[name] = v
 		return nil
 	}
-	if err := c.entry.SaveCursor(name, text, encoded); err != nil {
+	if err := c.entry.SaveCursor(name, v.Text, encoded); err != nil {
 		return err
 	}
 	c.stored = next
@@ -220,10 +224,10 @@ func (c *stepCursors) isUnmoved(name, text string) bool {
 	return c.recalled[name] && !isOversized && hasSameValue
 }
 
-// storedWith returns a copy of c.stored in which the cursor name has its current requests and the count c.cursorCount.
-// It returns the copy both as a map and encoded. c.stored is not changed, because the save may still fail.
-func (c *stepCursors) storedWith(name string) (map[string]cursorRequests, json.RawMessage, error) {
-	own := cursorRequests{Count: c.cursorCount}
+// storedWith returns a copy of c.stored in which the cursor name has its current requests, the given shape and the count
+// c.cursorCount. It returns the copy both as a map and encoded. c.stored is not changed, because the save may still fail.
+func (c *stepCursors) storedWith(name string, shape statejson.Shape) (map[string]cursorRequests, json.RawMessage, error) {
+	own := cursorRequests{Count: c.cursorCount, Shape: shape}
 	if items := c.requests[name]; len(items) > 0 {
 		var err error
 		own.Items, err = json.Marshal(items)

@@ -225,14 +225,17 @@ func (w *wsEnv) read(ref workspace.Ref, q workspace.Query) []workspace.Envelope 
 }
 
 // dense fails unless a log is numbered from 1 without gaps, with times that never
-// decrease, and its head is its end. It returns the ids.
+// decrease, and its head is its end. It returns the ids. A write with an unknown outcome may be applied at any time,
+// so the head is read before and after the log.
 func (w *wsEnv) dense(ref workspace.Ref) []string {
 	w.Helper()
-	log := w.read(ref, workspace.Query{})
-	head, err := w.ws.HeadSeq(w.ctx, ref)
+	before, err := w.ws.HeadSeq(w.ctx, ref)
 	w.must(err)
-	if head != int64(len(log)) {
-		w.Errorf("the head is %d, the log has %d events", head, len(log))
+	log := w.read(ref, workspace.Query{})
+	after, err := w.ws.HeadSeq(w.ctx, ref)
+	w.must(err)
+	if end := int64(len(log)); end < before || end > after {
+		w.Errorf("the head went from %d to %d, the log has %d events", before, after, end)
 	}
 	for i, e := range log {
 		if e.Seq != int64(i+1) {

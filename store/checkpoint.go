@@ -27,26 +27,41 @@ type Checkpoint struct {
 }
 
 // PrepareCheckpoint prepares a write for [Store.Apply] that stores the checkpoint c for the inbox
-// event e. Any error is an [*InvalidError]. The method exists for package fleet.
+// event e. Any error is an [*InvalidError]. The method exists for package fleet. The same write
+// stores the others, whose names no different write may use.
 //
 // The write succeeds but stores nothing if e is no longer in the inbox, or if [Checkpoint.Revision]
 // forbids replacing an existing checkpoint. Check the result with [Write.Checkpointed].
-func (s *Store) PrepareCheckpoint(e InboxEntry, c Checkpoint) (*Write, error) {
-	switch err := cmp.Or(s.limits.name("ExecutionID", e.ExecutionID), s.limits.name("Name", c.Name), checkDocument("Value", c.Value, s.limits.MaxState)); {
-	case err != nil:
+func (s *Store) PrepareCheckpoint(e InboxEntry, c Checkpoint, others ...Checkpoint) (*Write, error) {
+	if err := s.limits.name("ExecutionID", e.ExecutionID); err != nil {
 		return nil, err
-	case c.Revision < 0:
-		return nil, &InvalidError{Field: "Revision", Reason: "is negative"}
-	case !json.Valid([]byte(c.Value)):
-		return nil, &InvalidError{Field: "Value", Reason: "is not JSON"}
 	}
-	row := &plan.Checkpoint{
+	saved := &plan.Checkpoints{
 		Event: plan.InboxRow{Seq: e.Seq, Execution: e.ExecutionID, Fingerprint: e.fingerprint},
-		Name:  c.Name, Revision: c.Revision, At: clock.Now(s.eng).UnixMicro(), Data: c.Value,
+		At:    clock.Now(s.eng).UnixMicro(),
+	}
+	size := 0
+	for _, row := range append([]Checkpoint{c}, others...) {
+		if err := s.checkCheckpoint(row); err != nil {
+			return nil, err
+		}
+		saved.Rows = append(saved.Rows, plan.Checkpoint(row))
+		size += 128 + 2*(len(e.ExecutionID)+len(e.fingerprint)) + len(row.Name) + len(row.Value)
 	}
 	key := fmt.Sprintf("~checkpoint/%d/%s", e.Seq, c.Name) // PostgreSQL refuses to write a row twice in one statement
-	size := 128 + 2*(len(e.ExecutionID)+len(e.fingerprint)) + len(c.Name) + len(c.Value)
-	return &Write{encoded: plan.Write{Kind: plan.KindCheckpoint, ID: key, Plain: &plan.Plain{Checkpoint: row}}, size: int32(size)}, nil
+	return &Write{encoded: plan.Write{Kind: plan.KindCheckpoint, ID: key, Plain: &plan.Plain{Checkpoints: saved}}, size: int32(size)}, nil
+}
+
+func (s *Store) checkCheckpoint(c Checkpoint) error {
+	switch err := cmp.Or(s.limits.name("Name", c.Name), checkDocument("Value", c.Value, s.limits.MaxState)); {
+	case err != nil:
+		return err
+	case c.Revision < 0:
+		return &InvalidError{Field: "Revision", Reason: "is negative"}
+	case !json.Valid([]byte(c.Value)):
+		return &InvalidError{Field: "Value", Reason: "is not JSON"}
+	}
+	return nil
 }
 
 // Checkpointed reports whether w, a write from [Store.PrepareCheckpoint], has certainly stored its

@@ -31,7 +31,8 @@ import (
 // A checkpoint's name can have up to 200 bytes. A result can have up to 1 MiB of JSON, and must decode back to the
 // same value. One event can have up to 10,000 checkpoints, with a total of 16 MiB. Memo returns a [Permanent] error
 // if a limit is exceeded, a name is reused, a stored result cannot be decoded into T, or a field seems renamed. In
-// the last two cases the work is parked even if a run waits for it, so that corrected code can continue it.
+// the last two cases the work is parked even if a run waits for it, so that corrected code can continue it. But
+// [WithoutParking] and [OnFailure] treat those errors like any permanent one.
 //
 // If Memo fails because the database is unreachable and the handler returns that error, the attempt is not
 // counted.

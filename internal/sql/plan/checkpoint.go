@@ -2,13 +2,18 @@ package plan
 
 import "github.com/quorate/quorate/store/engine"
 
-// Checkpoint is a row of quorate_checkpoints, At in microseconds since 1970.
+// Checkpoints are rows of quorate_checkpoints for one event, At in microseconds since 1970.
+type Checkpoints struct {
+	Event InboxRow
+	At    int64
+	Rows  []Checkpoint
+}
+
+// Checkpoint is one of those rows.
 type Checkpoint struct {
-	Event    InboxRow
 	Name     string
 	Revision int64
-	At       int64
-	Data     string
+	Value    string
 }
 
 // The event's row is marked first, so that removing the event also removes its checkpoints. PostgreSQL writes the
@@ -37,10 +42,12 @@ func checkpointFrom(event string) *Text {
 }
 
 func (p *Plan) addCheckpoint(w *Write) {
-	c := w.Checkpoint
-	seq, id, fingerprint := engine.Int(c.Event.Seq), engine.Text(c.Event.Execution), engine.Text(c.Event.Fingerprint)
+	event, at := w.Checkpoints.Event, engine.Int(w.Checkpoints.At)
+	seq, id, fingerprint := engine.Int(event.Seq), engine.Text(event.Execution), engine.Text(event.Fingerprint)
 	p.add(markEvent, w, seq, id, fingerprint)
-	p.add(checkpoint, w, seq, id, fingerprint, engine.Text(c.Name), engine.Int(c.Revision), engine.Int(c.At), engine.Int(int64(len(c.Data))), engine.Text(c.Data))
+	for _, c := range w.Checkpoints.Rows {
+		p.add(checkpoint, w, seq, id, fingerprint, engine.Text(c.Name), engine.Int(c.Revision), at, engine.Int(int64(len(c.Value))), engine.Text(c.Value))
+	}
 }
 
 // readCheckpoints sets Won in the checkpoints only if all of them were written. A lower row count does not show which

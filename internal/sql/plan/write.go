@@ -192,8 +192,8 @@ type Plain struct {
 	Timer Timer  // the timer to delete
 	Step  string // the step to append to the trace
 
-	Checkpoint *Checkpoint
-	Append     *Append
+	Checkpoints *Checkpoints
+	Append      *Append
 
 	// TokenOwner is the write whose token covers all sends of this write's first request. If it is nil, the write
 	// uses its own token. See [ShareToken].

@@ -3,7 +3,6 @@ package invoke
 import (
 	"context"
 	"math/rand/v2"
-	"sync"
 
 	"github.com/quorate/quorate/actor/fleet/internal/data/bundles"
 	"github.com/quorate/quorate/actor/fleet/internal/data/stream"
@@ -131,26 +130,26 @@ func (cp *Checkpoints) requestsOf(c store.Checkpoint) (items []requestlog.Item, 
 // saveWithBundle stores v as the result of the Memo name, and a bundle if the result needs one. items are the requests
 // that the Memo's function has made. It returns the same as [Checkpoints.save].
 func (cp *Checkpoints) saveWithBundle(name string, v Value, items []requestlog.Item) (winner store.Checkpoint, err error) {
-	saveBundle := func() error {
-		return cp.saveBundle(&bundles.Bundle{Name: name, Digest: bundles.DigestOf(v.Text), Shape: v.Shape, Items: items})
-	}
 	cp.mu.Lock()
 	// An earlier attempt may have stored a bundle and died before storing its result. If this attempt has the same
 	// result, that result would find the orphaned bundle. A newer bundle has to supersede it, even an empty one.
 	hasOrphan := len(cp.shelf.ByName[name]) > 0
 	cp.mu.Unlock()
-	switch {
-	case len(items) > 0, hasOrphan:
-		if err := saveBundle(); err != nil {
-			return winner, err
-		}
-	// A result without its shape is only checked more strictly. So it need not wait for this bundle, nor fail with it.
-	case v.Shape != "":
-		var writing sync.WaitGroup
-		writing.Go(func() { _ = saveBundle() })
-		defer writing.Wait()
+	result := store.Checkpoint{Name: name, Value: v.Text}
+	if len(items) == 0 && !hasOrphan && v.Shape == "" {
+		return cp.save(result)
 	}
-	return cp.save(store.Checkpoint{Name: name, Value: v.Text})
+	b := &bundles.Bundle{Name: name, Digest: bundles.DigestOf(v.Text), Shape: v.Shape, Items: items}
+	var rows []store.Checkpoint
+	if len(items) > 0 {
+		err = cp.saveBundle(b)
+	} else { // It is small enough to share the result's write.
+		rows, err = cp.rowsOf(b)
+	}
+	if err != nil {
+		return winner, err
+	}
+	return cp.save(result, rows...)
 }
 
 // saveCursorRequests stores page, the requests made since the previous save of the cursor name, as a bundle. It returns
@@ -188,29 +187,14 @@ func (cp *Checkpoints) newLink(storedLink int64) int64 {
 	return cp.shelf.LastLink
 }
 
-// saveBundle checks the requests in b, marks b with the attempt that writes it, and writes it as one or more rows among
-// the event's checkpoints. It fails if the event's bundles would exceed maxShelfBytes.
+// saveBundle writes b as one or more rows among the event's checkpoints.
 func (cp *Checkpoints) saveBundle(b *bundles.Bundle) error {
-	t := cp.call.task
-	if err := checkRequests(t.Process.Store.Sync(), b.Items); err != nil {
-		return fault.Permanent(err)
-	}
-	b.Attempt = cp.call.code.requestLog.Attempt()
-	b.Fallback = cp.isOnFailure()
-	// A row also stays well below the size limit for a state, which depends on the store.
-	maxRowBytes := min(maxPartBytes, hidden.Of(t.Process.Store.Sync()).MaxState()/2)
-	rows, err := b.Rows(maxRowBytes)
+	rows, err := cp.rowsOf(b)
 	if err != nil {
-		return fault.Permanent(err)
+		return err
 	}
+	t := cp.call.task
 	for _, row := range rows {
-		cp.mu.Lock()
-		cp.shelf.Bytes += len(row.Value)
-		bytes := cp.shelf.Bytes
-		cp.mu.Unlock()
-		if bytes > maxShelfBytes {
-			return aboveLimit("size of what the event's checkpoints keep", bytes, maxShelfBytes)
-		}
 		err := cp.call.retryRequest(func() error {
 			_, err := t.Process.Store.SaveCheckpoint(t.Ctx, cp.event, row)
 			return err
@@ -220,6 +204,32 @@ func (cp *Checkpoints) saveBundle(b *bundles.Bundle) error {
 		}
 	}
 	return nil
+}
+
+// rowsOf checks the requests in b, marks b with the attempt that writes it, and returns its rows. It fails if the
+// event's bundles would exceed maxShelfBytes with them.
+func (cp *Checkpoints) rowsOf(b *bundles.Bundle) ([]store.Checkpoint, error) {
+	s := cp.call.task.Process.Store.Sync()
+	if err := checkRequests(s, b.Items); err != nil {
+		return nil, fault.Permanent(err)
+	}
+	b.Attempt = cp.call.code.requestLog.Attempt()
+	b.Fallback = cp.isOnFailure()
+	// A row also stays well below the size limit for a state, which depends on the store.
+	maxRowBytes := min(maxPartBytes, hidden.Of(s).MaxState()/2)
+	rows, err := b.Rows(maxRowBytes)
+	if err != nil {
+		return nil, fault.Permanent(err)
+	}
+	cp.mu.Lock()
+	defer cp.mu.Unlock()
+	for _, row := range rows {
+		cp.shelf.Bytes += len(row.Value)
+	}
+	if cp.shelf.Bytes > maxShelfBytes {
+		return nil, aboveLimit("size of what the event's checkpoints keep", cp.shelf.Bytes, maxShelfBytes)
+	}
+	return rows, nil
 }
 
 // checkRequests returns an error if the store would refuse one of the labels or events in items. Such a request must

@@ -16,7 +16,7 @@ import (
 type Value struct {
 	Text string
 	// Shape is that of the type that has written Text. It is stored with the checkpoint's requests, which may cost a
-	// write, so it is empty if Text shows all fields of that type. Releases up to 0.12 did not store it.
+	// row, so it is empty if Text shows all fields of that type. Releases up to 0.12 did not store it.
 	Shape statejson.Shape
 }
 

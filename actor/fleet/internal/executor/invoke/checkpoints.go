@@ -389,8 +389,9 @@ func (cp *Checkpoints) confirmIfUnmoved(name, text string) (isUnmoved bool, err 
 }
 
 // save writes c, unless that would exceed the event's limits. It returns the checkpoint that the database has
-// afterwards, and records it in memory. That checkpoint is not c if another attempt's write has won.
-func (cp *Checkpoints) save(c store.Checkpoint) (stored store.Checkpoint, err error) {
+// afterwards, and records it in memory. That checkpoint is not c if another attempt's write has won. The same
+// write stores bundleRows.
+func (cp *Checkpoints) save(c store.Checkpoint, bundleRows ...store.Checkpoint) (stored store.Checkpoint, err error) {
 	cp.mu.Lock()
 	err = cp.reserve(c.Name, len(c.Value))
 	cp.mu.Unlock()
@@ -399,7 +400,7 @@ func (cp *Checkpoints) save(c store.Checkpoint) (stored store.Checkpoint, err er
 	}
 	t := cp.call.task
 	err = cp.call.retryRequest(func() (err error) {
-		stored, err = t.Process.Store.SaveCheckpoint(t.Ctx, cp.event, c)
+		stored, err = t.Process.Store.SaveCheckpoint(t.Ctx, cp.event, c, bundleRows...)
 		return err
 	})
 	if err == nil {

@@ -54,6 +54,14 @@ func TestRoundTripsInSequence(t *testing.T) {
 			}
 			return steps, nil
 		})
+		type receipt struct {
+			Sum  int
+			Note string `json:",omitempty"`
+		}
+		memo := fleet.Job(worker, "memo", func(ctx context.Context, sum int) (int, error) {
+			r, err := fleet.Memo(ctx, "pay", func(context.Context, string) (receipt, error) { return receipt{Sum: sum}, nil })
+			return r.Sum, err
+		})
 		harness.Run(t, worker)
 		settle()
 
@@ -76,6 +84,7 @@ func TestRoundTripsInSequence(t *testing.T) {
 		})
 		wantTrips(t, "a job's pickup", 1, func() float64 { return pickup(job) })
 		wantTrips(t, "a call", 2, func() float64 { return call(add, "c", 1) })
+		wantTrips(t, "a job with a Memo that leaves out a field", 4, func() float64 { return call(memo, fleet.NewID(), 1) })
 		run := fleet.NewMethod[int, int](worker, "steps", fleet.Start)
 		wantTrips(t, "a run of five steps", 7, func() float64 { return call(run, fleet.NewID(), 5) })
 		wantTrips(t, "a run of six steps", 8, func() float64 { return call(run, fleet.NewID(), 6) })

@@ -55,6 +55,10 @@ type conn struct {
 	panicked      bool              // the driver has panicked, so its state is unreliable
 	unconfirmed   bool              // the last commit did not wait for the synchronous standby
 
+	// These apply behind a pooler: see pooler_prepares.go.
+	renamesStatements *bool // nil until the pooler has been asked
+	mayPrepare        bool  // the current call prepares its statements
+
 	// These serve the hooks and the tracer of [Like].
 	pgx         *pgx.Conn       // wraps pg; nil without Like
 	beforeClose func(*pgx.Conn) // may be nil

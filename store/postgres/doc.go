@@ -198,11 +198,14 @@
 // ignores its session settings. For a pooler that passes them on, use [WithUnpreparedStatements]. A
 // proxy that rejects the startup parameter "options" also counts as a pooler.
 //
-// Behind a pooler, statements are sent unprepared, only Quorate's own statements get the engine's
-// planner settings, and the default pool has a fixed size of 16. Each transaction applies these
-// settings from the connection string: search_path, role, synchronous_commit, lock_timeout,
-// statement_timeout and idle_in_transaction_session_timeout. Other settings are passed to the
-// pooler. If it rejects one, [Open] fails immediately, so use ALTER ROLE … SET instead.
+// Behind a pooler, statements are sent unprepared. The exception is Quorate's statements in a
+// commit that has its own transaction, if the pooler keeps track of prepared statements.
+//
+// Only Quorate's own statements get the engine's planner settings, and the default pool has a fixed
+// size of 16. Each transaction applies these settings from the connection string: search_path,
+// role, synchronous_commit, lock_timeout, statement_timeout and
+// idle_in_transaction_session_timeout. Other settings are passed to the pooler. If it rejects one,
+// [Open] fails immediately, so use ALTER ROLE … SET instead.
 //
 // PgBouncer 1.18 can exit with "bad server state" if it loses the server during a cancellation,
 // which pgx sends at a timeout. The release notes of 1.19 list a fix. Run a recent version under a

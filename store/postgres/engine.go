@@ -30,10 +30,11 @@ type Engine struct {
 	texts              texts
 	idleLimit          time.Duration // how long an interactive transaction may be idle: see heartbeat.go
 	pacer              topic.Pacer
-	unprepared         atomic.Bool            // true behind a pooler, or with WithUnpreparedStatements
-	loggedUnavailable  atomic.Bool            // true from the warning about an outage until a call succeeds
-	sequencesCheckedOn atomic.Pointer[string] // the last serverID whose sequences were not behind: see switchover.go
-	asyncCommitWarning sync.Once              // for the warning that commits do not wait for the disk
+	unprepared         atomic.Bool               // true behind a pooler, or with WithUnpreparedStatements
+	loggedUnavailable  atomic.Bool               // true from the warning about an outage until a call succeeds
+	sequencesCheckedOn atomic.Pointer[string]    // the last serverID whose sequences were not behind: see switchover.go
+	asyncCommitWarning sync.Once                 // for the warning that commits do not wait for the disk
+	preparingPausedAt  atomic.Pointer[time.Time] // see preparingPause
 
 	fullness   failures.Fullness
 	identity   atomic.Pointer[[]string]   // the store's names, or nil: see identity.go
@@ -172,10 +173,10 @@ func (e *Engine) Ping(ctx context.Context) error {
 // and otherwise nil.
 func (e *Engine) Trouble() error { return e.fullness.Trouble() }
 
-// foundPooler turns prepared statements off permanently. The first call logs why.
+// foundPooler turns prepared statements off permanently, except as in pooler_prepares.go. The first call logs why.
 func (e *Engine) foundPooler(previous string) {
 	if !e.unprepared.Swap(true) {
-		e.opts.logger.Info("quorate: a pooler is in front of PostgreSQL: statements are no longer prepared", "reason", previous)
+		e.opts.logger.Info("quorate: a pooler is in front of PostgreSQL: most statements are no longer prepared", "reason", previous)
 		e.adviseOnPooler()
 	}
 }
@@ -345,6 +346,7 @@ func (e *Engine) handleFailure(ctx context.Context, c *conn, f *failure) *failur
 	}
 	if f.retry == retryOnNewConn && (f.code == "26000" || f.code == "42P05") {
 		c.retired = true
+		e.pausePreparing()
 		e.foundPooler("it lost a prepared statement")
 	}
 	if isOtherServer(f) { // new logins will check the new server

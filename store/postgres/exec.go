@@ -348,7 +348,7 @@ func (e *Engine) Define(ctx context.Context, ddl []string) error {
 		// length varies, because only a longer wait gets past overlapping transactions.
 		stmts[first-1] = limitLocks(nameLimit, millis(50*time.Millisecond<<(locked%4)))
 		err := e.do(ctx, "define", waitForServer, func(c *conn) *failure {
-			j, f := e.newJob(stmts, engine.Unknown)
+			j, f := e.newJob(c, stmts, engine.Unknown)
 			if f != nil {
 				return f
 			}

@@ -102,8 +102,8 @@ func WithMaxResponse(bytes int64) Option { return func(o *options) { o.maxRespon
 
 // WithUnpreparedStatements disables the caching of prepared statements, so the server parses each
 // statement every time. Use it behind a pooler in transaction mode, which may run each transaction
-// in a different session. The engine enables it automatically if a pooler rejects its settings or
-// loses a prepared statement.
+// in a different session. You do not need it if the engine detects the pooler, and then it forgoes
+// the prepared statements that newer poolers support: see "Poolers" in the package comment.
 func WithUnpreparedStatements() Option { return func(o *options) { o.unprepared = true } }
 
 // WithSharedTransactions lets commits that contain your own SQL share one transaction, called a

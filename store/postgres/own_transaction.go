@@ -27,6 +27,12 @@ const sqlCheckClockAtCommit = "DECLARE quorate_clock NO SCROLL CURSOR WITH HOLD 
 // runOwnTransaction runs a request whose only commit has its own transaction. a limits Quorate's statements, and l
 // limits the application's.
 func (e *Engine) runOwnTransaction(c *conn, stmts []engine.Statement, a allowance, l limits, mayReset bool) ([]engine.Result, *failure) {
+	mayPrepare, f := e.poolerPrepares(c)
+	if f != nil {
+		return nil, f
+	}
+	c.mayPrepare = mayPrepare
+	defer func() { c.mayPrepare = false }()
 	iso := &isolation{limits: l, session: e.sessionOf(c), mayReset: mayReset}
 	first := slices.IndexFunc(stmts, beginsOwnTransaction)
 	var list framed

@@ -32,8 +32,8 @@ type job struct {
 }
 
 // newJob parses stmts and validates their arguments, so that an invalid statement fails before anything is sent.
-func (e *Engine) newJob(stmts []engine.Statement, lost engine.Outcome) (*job, *failure) {
-	j := &job{stmts: stmts, texts: make([]*text, len(stmts)), outcomeIfLost: lost, unprepared: e.unprepared.Load()}
+func (e *Engine) newJob(c *conn, stmts []engine.Statement, lost engine.Outcome) (*job, *failure) {
+	j := &job{stmts: stmts, texts: make([]*text, len(stmts)), outcomeIfLost: lost, unprepared: e.unprepared.Load() && !c.mayPrepare}
 	for i := range stmts {
 		t := e.texts.get(stmts[i].SQL)
 		if stmts[i].Arrays {
@@ -82,7 +82,7 @@ func (e *Engine) runAfter(c *conn, setup, stmts []engine.Statement, lost engine.
 	if len(setup) > 0 {
 		list = slices.Concat(setup, stmts)
 	}
-	j, f := e.newJob(list, lost)
+	j, f := e.newJob(c, list, lost)
 	if f == nil {
 		results, f = c.run(j)
 	}
@@ -361,7 +361,11 @@ func (c *conn) prepare(j *job, plans []*prepared) *failure {
 		return nil
 	}
 	p := c.pg.StartPipeline(context.Background())
-	settings := c.sendSettings(p, j, nameLimit)
+	needed := []string{nameLimit}
+	if c.mayPrepare { // A pooler's session lacks the search path and the role.
+		needed = append(needed, nameLocal)
+	}
+	settings := c.sendSettings(p, j, needed...)
 	for _, name := range c.statements.drop {
 		p.SendDeallocate(name)
 	}

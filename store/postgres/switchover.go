@@ -63,7 +63,7 @@ func (e *Engine) mendSequences(c *conn) *failure {
 // servers since c's login. Any error is a *failure.
 func (e *Engine) runPreflight(c *conn, stmts ...engine.Statement) ([]engine.Result, error) {
 	setup := append(e.readSettings(true), e.sameServer(c)...)
-	j, f := e.newJob(slices.Concat(setup, stmts), engine.NotApplied)
+	j, f := e.newJob(c, slices.Concat(setup, stmts), engine.NotApplied)
 	if f != nil {
 		return nil, f
 	}

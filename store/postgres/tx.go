@@ -189,7 +189,7 @@ func (t *tx) resolveNow(c *conn, stmts []engine.Statement) ([]engine.Statement, 
 	if !usesNow {
 		return stmts, nil
 	}
-	j, f := t.e.newJob([]engine.Statement{askNow}, engine.NotApplied)
+	j, f := t.e.newJob(t.c, []engine.Statement{askNow}, engine.NotApplied)
 	if f != nil {
 		return nil, f
 	}

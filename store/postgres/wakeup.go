@@ -100,7 +100,7 @@ func (e *Engine) commitAndThen(c *conn, stmts, after []engine.Statement) ([]engi
 	if len(after) > 0 {
 		list = slices.Concat(stmts, after)
 	}
-	j, f := e.newJob(list, engine.Unknown)
+	j, f := e.newJob(c, list, engine.Unknown)
 	if f != nil {
 		return nil, f
 	}

@@ -54,6 +54,9 @@ type Origin struct {
 // at any depth: a struct knows none of the stored fields, or lacks one whose value suits a field that the
 // text's origin did not have. Fields that were only added or only removed pass.
 func CheckRenamed(text string, t reflect.Type, from Origin) error {
+	if isFlatAndKnown(text, formOfText(text, t).Deref()) {
+		return nil
+	}
 	for object, p := range structs(text, t) {
 		c := compareFields(object, p, from)
 		if err := cmp.Or(c.checkKnown(t), c.checkSuits(t)); err != nil {
@@ -61,6 +64,20 @@ func CheckRenamed(text string, t reflect.Type, from Origin) error {
 		}
 	}
 	return nil
+}
+
+// isFlatAndKnown reports whether text is an object without inner ones, whose keys are all fields of the struct t. Nothing
+// of it can be lost then. That is so for most payloads, and takes a single pass to find out.
+func isFlatAndKnown(text string, t *jsontype.Type) bool {
+	if !isStruct(t) || !strings.HasPrefix(text, "{") {
+		return false
+	}
+	for key, value := range jsontext.Parts(text) {
+		if isContainer(value) || t.Member(jsontext.Unquote(key)) == nil {
+			return false
+		}
+	}
+	return true
 }
 
 // Declared returns the paths of the fields that t has for the objects in text. It returns nil if text and its shape

@@ -5,6 +5,7 @@ import (
 	"reflect"
 	"slices"
 	"strings"
+	"sync"
 
 	"github.com/quorate/quorate/internal/base/errortext"
 	"github.com/quorate/quorate/internal/json/jsontype"
@@ -19,14 +20,23 @@ import (
 // typedKey has the shape, in the Meta of an event or the History of an execution. Releases up to 0.12 did not write it.
 const typedKey = "quorate_typed"
 
-// onlyPlain is the Meta of most events.
-var onlyPlain, _ = store.ParseObject(`{"` + typedKey + `":"` + string(statejson.Plain) + `"}`)
+// loneMarks has the objects whose only member is a mark, by shape. Such an object is the Meta of most events.
+var loneMarks sync.Map // statejson.Shape -> store.Object
+
+func loneMark(shape statejson.Shape) (mark store.Object) {
+	if known, ok := loneMarks.Load(shape); ok {
+		return known.(store.Object)
+	}
+	_ = mark.Set(typedKey, string(shape))
+	loneMarks.Store(shape, mark)
+	return mark
+}
 
 // loneShape returns the shape in an object that has no other member. It allocates nothing, because every job pays for it.
 func loneShape(o store.Object) (shape statejson.Shape, ok bool) {
 	rest, isMark := strings.CutPrefix(o.Raw(), `{"`+typedKey+`":"`)
 	text, isLast := strings.CutSuffix(rest, `"}`)
-	return statejson.Shape(text), isMark && isLast && !strings.ContainsAny(text, `"\`)
+	return statejson.Shape(text), isMark && isLast && !strings.Contains(text, `"`) && !strings.Contains(text, `\`)
 }
 
 // shapeIn returns the shape in a Meta or History, or "" if there is none.
@@ -42,8 +52,8 @@ func setShape(o *store.Object, shape statejson.Shape) {
 	switch {
 	case shape == "":
 		o.Delete(typedKey)
-	case shape == statejson.Plain && *o == store.Object{}:
-		*o = onlyPlain
+	case *o == store.Object{}:
+		*o = loneMark(shape)
 	case shape != shapeIn(*o):
 		_ = o.Set(typedKey, string(shape))
 	}

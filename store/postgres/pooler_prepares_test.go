@@ -23,9 +23,10 @@ func keepsTrack(t *testing.T, url string) bool {
 	return clash == nil
 }
 
+// countPrepared leaves out the statement with which the engine examines the pooler.
 func countPrepared(t *testing.T, c *pgconn.PgConn) int {
 	t.Helper()
-	found, err := c.Exec(t.Context(), "SELECT name FROM pg_prepared_statements").ReadAll()
+	found, err := c.Exec(t.Context(), "SELECT name FROM pg_prepared_statements WHERE statement LIKE 'INSERT INTO own%'").ReadAll()
 	if err != nil {
 		t.Fatal(err)
 	}

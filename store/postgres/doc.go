@@ -199,7 +199,8 @@
 // proxy that rejects the startup parameter "options" also counts as a pooler.
 //
 // Behind a pooler, statements are sent unprepared. The exception is Quorate's statements in a
-// commit that has its own transaction, if the pooler keeps track of prepared statements.
+// commit that has its own transaction, if the pooler keeps track of prepared statements. If it
+// refuses or loses one, the engine retries unprepared, and prepares again after five seconds.
 //
 // Only Quorate's own statements get the engine's planner settings, and the default pool has a fixed
 // size of 16. Each transaction applies these settings from the connection string: search_path,

@@ -21,8 +21,9 @@ import (
 // sqlFindPrepared returns a row if the session has a prepared statement of the given name.
 const sqlFindPrepared = "SELECT FROM pg_catalog.pg_prepared_statements WHERE name OPERATOR(pg_catalog.=) $1"
 
-// preparingPause is how long nothing is prepared behind a pooler that has refused or lost a prepared statement.
-const preparingPause = time.Minute
+// preparingPause is how long nothing is prepared behind a pooler that has refused or lost a prepared statement. It is
+// short, because a pooler that restarts cannot be told from one that refuses by closing the connection.
+const preparingPause = 5 * time.Second
 
 func (e *Engine) pausePreparing() { e.preparingPausedAt.Store(new(time.Now())) }
 

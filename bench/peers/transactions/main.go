@@ -33,7 +33,7 @@ const slowFlush = 4 * time.Millisecond
 
 var (
 	riverDirect  = &entry{name: "River, JobCompleteTx", open: openRiver}
-	riverPooled  = &entry{name: "River behind PgBouncer", open: openRiverUnprepared, pooled: true}
+	riverPooled  = &entry{name: "River behind PgBouncer", open: openRiverPooled, pooled: true}
 	ownDirect    = &entry{name: "Quorate", open: openQuorate}
 	ownPooled    = &entry{name: "Quorate behind PgBouncer", open: openQuorate, pooled: true}
 	ownSlow      = &entry{name: "Quorate, flush of 4 ms", open: openQuorate, delayed: slowFlush}

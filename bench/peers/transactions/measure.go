@@ -70,6 +70,11 @@ const roundLimit = 2 * time.Minute
 func (s *servers) measure(ctx context.Context, e *entry, cfg config) (_ result, err error) {
 	ctx, cancel := context.WithTimeout(ctx, roundLimit)
 	defer cancel()
+	// The pooler's sessions would keep statements that were prepared for the types of the last round.
+	const endSessions = "SELECT pg_terminate_backend(pid,5000) FROM pg_stat_activity WHERE backend_type='client backend' AND pid<>pg_backend_pid()"
+	if _, err := s.admin.Exec(ctx, endSessions); err != nil {
+		return result{}, err
+	}
 	const renew = "DROP SCHEMA public CASCADE; CREATE SCHEMA public; CREATE TABLE sales(id bigserial PRIMARY KEY,job bigint,tx xid8 DEFAULT pg_current_xact_id())"
 	if _, err := s.admin.Exec(ctx, renew); err != nil {
 		return result{}, err

@@ -88,9 +88,35 @@ type riverClient struct {
 	pool *pgxpool.Pool
 }
 
-// openRiverUnprepared uses the fastest mode of pgx that works behind any pooler: one round trip for each statement.
-func openRiverUnprepared(ctx context.Context, url string, sends bool) (system, error) {
-	return openRiver(ctx, url+"&default_query_exec_mode=cache_describe", sends)
+// openRiverPooled uses the fastest mode of pgx that works behind the pooler at url.
+func openRiverPooled(ctx context.Context, url string, sends bool) (system, error) {
+	mayPrepare, err := tracksStatements(ctx, url)
+	if err != nil {
+		return nil, err
+	}
+	if !mayPrepare {
+		url += "&default_query_exec_mode=cache_describe"
+	}
+	return openRiver(ctx, url, sends)
+}
+
+// tracksStatements reports whether the pooler at url keeps track of prepared statements. Such a pooler renames them.
+func tracksStatements(ctx context.Context, url string) (isRenamed bool, err error) {
+	conn, err := pgx.Connect(ctx, url)
+	if err != nil {
+		return false, err
+	}
+	defer func() { err = errors.Join(err, conn.Close(ctx)) }()
+	err = pgx.BeginFunc(ctx, conn, func(tx pgx.Tx) error {
+		if _, err := tx.Prepare(ctx, "probe", "SELECT count(*)=0 FROM pg_prepared_statements WHERE name='probe'"); err != nil {
+			return err
+		}
+		if err := tx.QueryRow(ctx, "probe").Scan(&isRenamed); err != nil {
+			return err
+		}
+		return conn.Deallocate(ctx, "probe")
+	})
+	return isRenamed, err
 }
 
 func openRiver(ctx context.Context, url string, _ bool) (_ system, err error) {

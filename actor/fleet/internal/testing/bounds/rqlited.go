@@ -4,13 +4,10 @@ import (
 	"context"
 	"fmt"
 	"maps"
-	"slices"
-	"strings"
 	"sync"
 	"testing"
 
 	"github.com/quorate/quorate/client/rqlited"
-	"github.com/quorate/quorate/internal/sql/query"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -23,7 +20,7 @@ import (
 // The caller gives connect, since the tests of package client import this package.
 func RunOnRqlited(t *testing.T, connect func(urls []string) engine.Source, sizes []int, cli CLI) {
 	binary := rqlited.Require(t)
-	sent := &sampling{byText: make(map[string]engine.Statement)}
+	sent := &sampling{reads: make(samples), writes: make(samples)}
 	openStandIn := func(t testing.TB, r *record) engine.Engine {
 		sent.Transactor = openRqlite(t, r).(engine.Transactor)
 		return sent
@@ -31,7 +28,9 @@ func RunOnRqlited(t *testing.T, connect func(urls []string) engine.Source, sizes
 	if playOn(t, onRqlite, openStandIn, Database{Rows: pinnedRows}, cli) == nil {
 		return
 	}
-	measured := sent.plans(t.Context(), sent.Transactor.Exec)
+	onStandIn := explainWith(t.Context(), sent.Transactor.Exec)
+	measured := sent.reads.plans(onStandIn)
+	maps.Copy(measured, sent.writes.plans(onStandIn))
 	t.Logf("the scenes have sent %d texts", len(measured))
 
 	cluster := must(rqlited.Start(t.Context(), rqlited.Options{Binary: binary, Nodes: 1}))
@@ -39,12 +38,13 @@ func RunOnRqlited(t *testing.T, connect func(urls []string) engine.Source, sizes
 	defer func() { w.ok(cluster.Close()) }()
 	defer func() { w.ok(w.eng.Close()) }()
 	w.createTables()
-	// rqlite explains a write only on a connection for reads. Package statistics tests that the one for writes forgets them too.
 	ask := func(ctx context.Context, stmts []engine.Statement) ([]engine.Result, error) {
 		return w.eng.Query(ctx, engine.Linearizable, stmts)
 	}
 	changed := func() (problems []string) {
-		for sql, plan := range sent.plans(w.ctx, ask) {
+		plans := sent.writes.plans(explainWrites(w.ctx, cluster.URLs()[0]))
+		maps.Copy(plans, sent.reads.plans(explainWith(w.ctx, ask)))
+		for sql, plan := range plans {
 			if !isCoveredBy(plan, measured[sql]) {
 				problems = append(problems, fmt.Sprintf("%s\nhas the plan\n%s\nbut its work was measured with\n%s", sql, plan, measured[sql]))
 			}
@@ -78,31 +78,18 @@ func RunOnRqlited(t *testing.T, connect func(urls []string) engine.Source, sizes
 	}
 }
 
-// isCoveredBy reports whether a plan has the steps of the measured one. It may omit sorts, because some releases of
-// SQLite see that an index already gives the order.
-func isCoveredBy(plan, measured string) bool {
-	for step := range strings.Lines(measured) {
-		rest, hasStep := strings.CutPrefix(plan, step)
-		if !hasStep && strings.TrimSpace(step) != "USE TEMP B-TREE FOR ORDER BY" {
-			return false
-		}
-		plan = rest
-	}
-	return plan == ""
-}
-
 // sampling keeps a statement for each text.
 type sampling struct {
 	engine.Transactor
 
-	mu     sync.Mutex
-	byText map[string]engine.Statement
+	mu            sync.Mutex
+	reads, writes samples
 }
 
 func (e *sampling) Query(ctx context.Context, level engine.Consistency, stmts []engine.Statement) ([]engine.Result, error) {
 	results, err := e.Transactor.Query(ctx, level, stmts)
 	if err == nil {
-		e.keep(stmts)
+		e.keep(e.reads, stmts)
 	}
 	return results, err
 }
@@ -110,40 +97,17 @@ func (e *sampling) Query(ctx context.Context, level engine.Consistency, stmts []
 func (e *sampling) Exec(ctx context.Context, stmts []engine.Statement) ([]engine.Result, error) {
 	results, err := e.Transactor.Exec(ctx, stmts)
 	if err == nil {
-		e.keep(stmts)
+		e.keep(e.writes, stmts)
 	}
 	return results, err
 }
 
-func (e *sampling) keep(stmts []engine.Statement) {
+func (e *sampling) keep(into samples, stmts []engine.Statement) {
 	e.mu.Lock()
 	defer e.mu.Unlock()
 	for _, st := range stmts {
 		if st.Name != ownStatement && st.Name != "statistics" { // whose tables may be missing
-			e.byText[st.SQL] = st
+			into[st.SQL] = st
 		}
 	}
-}
-
-// plans returns the plan of each text.
-func (e *sampling) plans(ctx context.Context, send request) map[string]string {
-	plans := make(map[string]string)
-	for texts := range slices.Chunk(slices.Sorted(maps.Keys(e.byText)), 100) {
-		// EXPLAIN alone does not notice that the schema has changed. So a statement that does comes first.
-		stmts := []engine.Statement{{SQL: `SELECT version AS version FROM quorate_schema`, Returning: true}}
-		for _, sql := range texts {
-			stmts = append(stmts, engine.Statement{SQL: `EXPLAIN QUERY PLAN ` + sql, Args: e.byText[sql].Args, Returning: true})
-		}
-		for i, result := range must(send(ctx, stmts))[1:] {
-			var steps strings.Builder
-			for _, row := range query.RowsOf(result) {
-				// Releases of SQLite differ in these filters, which choose no index.
-				if step := row.Text(3); !strings.HasPrefix(step, "BLOOM FILTER") {
-					steps.WriteString("\t" + step + "\n")
-				}
-			}
-			plans[texts[i]] = steps.String()
-		}
-	}
-	return plans
 }

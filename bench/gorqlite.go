@@ -62,3 +62,15 @@ func commitWithGorqlite(ctx context.Context, conn *gorqlite.Connection, stmts []
 	}
 	return nil
 }
+
+// plain returns a value as JSON has it.
+func plain(v engine.Value) any {
+	if n, ok := v.Int(); ok {
+		return n
+	}
+	if f, ok := v.Float(); ok {
+		return f
+	}
+	text, _ := v.Text()
+	return text
+}

@@ -44,7 +44,7 @@ func TestEveryModeDoesEveryOperation(t *testing.T) {
 	for _, c := range []struct{ engine, ops, modes string }{
 		{"null", "commit,commit-full,load", "sync-pool actor"},
 		{"sqlite", "commit,commit-full,load", "sync-pool raw-batch actor"},
-		{"rqlite", "commit,commit-full", "sync-pool queued gorqlite raw-batch actor"},
+		{"rqlite", "commit,commit-full", "sync-pool gorqlite raw-batch actor"},
 		{"rqlite", "load", "sync-pool raw-batch actor"},
 		{"postgres", "commit,commit-full,load", "sync-pool actor"},
 		{"sqlite", "event,event-backlog,event-hot,event-pickup,event-remote", "raw-batch fleet"},
@@ -204,9 +204,9 @@ func TestUsage(t *testing.T) {
 		}
 	}
 	for args, want := range map[string]string{
-		"-state 10":              "-state is 10, less than",
-		"-engine null -op event": "no mode of these can do event on null",
-		"-op load -mode queued":  "no mode of these can do load on sqlite",
+		"-state 10":               "-state is 10, less than",
+		"-engine null -op event":  "no mode of these can do event on null",
+		"-op load -mode gorqlite": "no mode of these can do load on sqlite",
 	} {
 		if code, _, errs := bench(t, strings.Fields(args)...); code != 1 || !strings.Contains(errs, want) {
 			t.Errorf("%s: exit status %d, %q; want %q", args, code, errs, want)

@@ -62,10 +62,6 @@ var modes = append([]*mode{
 	bareMode,
 	{"sync", "the synchronous store with the engine's default number of connections", usesStore, openSync},
 	poolMode,
-	{"queued", "rqlite's queued writes with wait; the server tells nobody whether a compare-and-swap was won",
-		func(cfg *config, o *op) bool {
-			return cfg.engine == "rqlite" && !cfg.contended && (o == opCommit || o == opCommitFull)
-		}, openQueued},
 	{"gorqlite", "gorqlite alone, one guarded commit per request and a connection for each caller: a program without Quorate",
 		func(cfg *config, o *op) bool {
 			return cfg.engine == "rqlite" && !cfg.contended && (o == opCommit || o == opCommitFull)

@@ -11,12 +11,11 @@ import (
 // [Cluster.Inject]. [Action.Before] and [Action.After] add delays to any action.
 type Action struct {
 	name   string
-	early  bool                // acts before the body is read
-	only   func(*Request) bool // requests it can act on; nil for all
-	before time.Duration       // waits before the request is served
-	after  time.Duration       // waits after, before the answer
-	block  bool                // waits until the fault is removed, then serves
-	skip   bool                // does not serve the request
+	early  bool          // acts before the body is read
+	before time.Duration // waits before the request is served
+	after  time.Duration // waits after, before the answer
+	block  bool          // waits until the fault is removed, then serves
+	skip   bool          // does not serve the request
 	end    ending
 
 	instead func(*Request) *Response // an answer in place of the true one; nil passes on
@@ -223,12 +222,6 @@ func HangApplied() Action { return Action{name: "hang after applying", end: endH
 
 // Block holds a request until the fault is removed, and then serves it normally.
 func Block() Action { return Action{name: "block", block: true} }
-
-// QueueFull holds queued writes until the fault is removed, like a node whose write queue is full. A queued write is a
-// request with the parameter queue.
-func QueueFull() Action {
-	return Action{name: "queue full", block: true, only: func(r *Request) bool { return r.Has("queue") }}
-}
 
 // These are the texts of the top-level errors that a client must expect. Use them with [ErrorUnapplied] and
 // [ErrorApplied]. The first six, from TextNotLeader to TextStaleRead, mean that the responding node did not apply the

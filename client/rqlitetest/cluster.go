@@ -89,7 +89,6 @@ func New(opts ...Option) (*Cluster, error) {
 	for i := range o.nodes {
 		n := &Node{cluster: c, number: i, id: fmt.Sprintf("node%d", i+1), conns: make(map[*serverConn]struct{})}
 		n.auth = credentials{on: o.auth, user: o.user, password: o.password}
-		n.queue = newWriteQueue(n)
 		c.nodes = append(c.nodes, n)
 		if c.memory != nil {
 			n.addr = fmt.Sprintf("%s.rqlite.test:4001", n.id)

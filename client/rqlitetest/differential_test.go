@@ -170,7 +170,6 @@ func withoutTimesOnWindows(answer string) string {
 // volatile is what no two servers answer alike.
 var volatile = map[*regexp.Regexp]string{
 	regexp.MustCompile(`"raft_index":\d+`):                 `"raft_index":N`,
-	regexp.MustCompile(`"sequence_number":\d+`):            `"sequence_number":N`,
 	regexp.MustCompile(`"time": ?[0-9.e-]+`):               `"time":N`,
 	regexp.MustCompile(`"time_s": ?"[^"]*"`):               `"time_s":"N"`,
 	regexp.MustCompile(`"version": ?"[^"]*"`):              `"version":"V"`,
@@ -418,9 +417,6 @@ func differentialCalls() []call {
 		on(n, "GET", "/status?key=store.leader", "", "")
 		on(n, "GET", "/status?key=store.raft.state", "", "")
 		on(n, "GET", "/status?key=nope.x", "", "")
-		on(n, "POST", "/db/execute?queue&wait", js, `["INSERT INTO t2 VALUES(100)"]`)
-		on(n, "POST", "/db/execute?queue&wait", js, `nope`)
-		on(n, "POST", "/db/execute?queue", js, `[]`)
 	}
 	on(0, "GET", "/", "", "")
 	return calls

@@ -56,7 +56,7 @@
 //
 // These actions delay a request:
 //   - [Slow] can delay it before it is applied, and [Hang] never serves it.
-//   - [Block] and [QueueFull] hold it until the fault is removed.
+//   - [Block] holds it until the fault is removed.
 //   - [Action.Before] and [Action.After] add delays to any action.
 //
 // # Connection faults
@@ -100,6 +100,7 @@
 //
 //   - The cluster does not run Raft.
 //   - The endpoints /db/backup, /db/load, /db/sql, /boot, /snapshot, /reap and /remove respond with 501.
+//     So does a write with the parameter queue.
 //   - The parameter db_timeout is validated, but has no effect.
 //   - Statements are never rewritten, as if each request had the parameters norwtime and norwrandom. SQLite evaluates
 //     random() and the time functions, and a lagging node evaluates them again for its own copy.

@@ -144,8 +144,8 @@ func (f *Fault) WaitHits(ctx context.Context, n int) error {
 	}
 }
 
-// Remove ends the fault, and releases the requests that are waiting in it. Requests held by [Block] or [QueueFull] are
-// then served. Those held by [Hang] or [HangApplied] have their connections reset.
+// Remove ends the fault, and releases the requests that are waiting in it. Requests held by [Block] are then served.
+// Those held by [Hang] or [HangApplied] have their connections reset.
 func (f *Fault) Remove() {
 	f.table.mu.Lock()
 	for i, g := range f.table.list {
@@ -211,7 +211,7 @@ func (t *faultTable) happens(f *Fault, r *Request) bool {
 	switch {
 	case m.Kind&r.Kind == 0, m.Node != nil && m.Node != r.Node, m.Times > 0 && f.hits >= m.Times:
 		return false
-	case f.action.only != nil && !f.action.only(r), m.If != nil && !m.If(r):
+	case m.If != nil && !m.If(r):
 		return false
 	}
 	if f.skipped < m.Skip {

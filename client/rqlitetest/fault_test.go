@@ -410,24 +410,14 @@ func TestSilence(t *testing.T) {
 	})
 }
 
-func TestQueueFull(t *testing.T) {
+func TestQueuedWriteIsRefused(t *testing.T) {
 	faketime.Test(t, func(t *testing.T) {
 		c, cl := withTable(t, InMemoryNetwork())
-		f := c.Inject(Match{}, QueueFull())
-		ctx, cancel := context.WithTimeout(t.Context(), time.Second)
-		defer cancel()
-		if _, _, err := try(ctx, cl, c.URL(0)+"/db/execute?queue", insert); !errors.Is(err, context.DeadlineExceeded) {
-			t.Errorf("error %v, want a deadline", err)
-		}
-		if status, _ := post(t, cl, c.URL(0)+"/db/execute", insert); status != 200 {
-			t.Errorf("a write that is not queued: status %d", status)
-		}
-		f.Remove()
-		if status, body := post(t, cl, c.URL(0)+"/db/execute?queue&wait", insert); status != 200 || !strings.Contains(body, `{"results":[],"sequence_number":`) {
+		if status, body := post(t, cl, c.URL(0)+"/db/execute?queue&wait", insert); status != 501 || !strings.Contains(body, "queued writes") {
 			t.Errorf("queued write: %d %s", status, body)
 		}
-		if rows := count(t, c); rows != 3 {
-			t.Errorf("%d rows, want 3: the write held back was queued in the end", rows)
+		if rows := count(t, c); rows != 0 {
+			t.Errorf("%d rows, want none", rows)
 		}
 	})
 }

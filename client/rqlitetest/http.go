@@ -247,7 +247,7 @@ func (x *exchange) guarded(handle func() *Response, methods ...string) *Response
 func (x *exchange) database() *Response {
 	n, p := x.node, x.params
 	if x.req.Kind == KindExecute && p.has("queue") {
-		return x.queued()
+		return textError(http.StatusNotImplemented, "rqlitetest: queued writes are not part of the test server")
 	}
 	start := time.Now()
 	stmts, err := x.statements()

@@ -21,7 +21,6 @@ type Node struct {
 	id       string
 	addr     string // of the HTTP API, host:port
 	raftAddr string
-	queue    *writeQueue
 
 	frozen   holdSlot // the process is stopped: all its traffic waits
 	deaf     holdSlot // new connections are never established

@@ -160,7 +160,6 @@ func TestCloseEndsEverything(t *testing.T) {
 		send(c.URL(0) + "/db/execute")
 		send(c.URL(2) + "/db/execute")
 		send(c.URL(2) + "/db/execute?redirect")
-		send(c.URL(2) + "/db/execute?queue&wait")
 		send(c.URL(2) + "/nodes")
 		c.Node(2).BlackHole()
 		send(c.URL(2) + "/db/query?level=none")
@@ -168,7 +167,7 @@ func TestCloseEndsEverything(t *testing.T) {
 		c.Close()
 		c.Close()
 		for i, ch := range errs {
-			if err := <-ch; err == nil && i != 8 { // /nodes is no POST endpoint
+			if err := <-ch; err == nil && i != 7 { // /nodes is no POST endpoint
 				t.Errorf("request %d was answered", i)
 			}
 		}

@@ -192,7 +192,7 @@ func (x *exchange) status() *Response {
 		"cluster":    map[string]any{"addr": n.raftAddr, "api_addr": n.addr, "https": fmt.Sprint(c.tls != nil), "timeout": "30s"},
 		"extensions": map[string]any{"names": []string{}},
 		"http": map[string]any{
-			"bind_addr": n.addr, "auth": auth, "queue": map[string]any{"_default": n.queue.stats()},
+			"bind_addr": n.addr, "auth": auth,
 			"tls": map[string]any{"enabled": fmt.Sprint(c.tls != nil)},
 		},
 		"mux":     map[string]any{"addr": n.raftAddr, "tls": "disabled"},

@@ -29,8 +29,6 @@ type eventTarget struct {
 	*connection
 	env  *environment
 	open openDriver
-	// senders is the connection that sends, if that is not the one that handles.
-	senders *connection
 }
 
 func openEvents(open openDriver) func(context.Context, *environment) (target, error) {
@@ -38,29 +36,6 @@ func openEvents(open openDriver) func(context.Context, *environment) (target, er
 		conn, err := env.connect(ctx, 0)
 		return &eventTarget{connection: conn, env: env, open: open}, err
 	}
-}
-
-// remoteTarget sends on a second connection.
-type remoteTarget struct{ *eventTarget }
-
-func openRemote(open openDriver) func(context.Context, *environment) (target, error) {
-	return func(ctx context.Context, env *environment) (target, error) {
-		conn, err := env.connect(ctx, 0)
-		if err != nil {
-			return nil, err
-		}
-		senders, err := env.connect(ctx, 0)
-		if err != nil {
-			return nil, errors.Join(err, conn.close(ctx))
-		}
-		return remoteTarget{&eventTarget{conn, env, open, senders}}, nil
-	}
-}
-
-func (t remoteTarget) requests() uint64 { return t.connection.requests() + t.senders.requests() }
-
-func (t remoteTarget) close(ctx context.Context) error {
-	return errors.Join(t.senders.close(ctx), t.connection.close(ctx))
 }
 
 func (t *eventTarget) verify(context.Context) error { return nil } // each round was
@@ -74,14 +49,12 @@ func (t *eventTarget) round(ctx context.Context, o *op, callers int) (r *round, 
 		return nil, err
 	}
 	l.driver = handling
-	senders := t.senders
 	if o == opEventRemote {
+		var senders *connection
 		if senders, err = t.env.connect(ctx, 0); err != nil {
 			return nil, err
 		}
 		defer func() { err = errors.Join(err, senders.close(context.WithoutCancel(ctx))) }()
-	}
-	if senders != nil {
 		if l.driver, err = t.open(ctx, senders.store, definition, l.handle); err != nil {
 			return nil, err
 		}

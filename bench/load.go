@@ -67,9 +67,7 @@ func (l *load) handle(state *eventState, e event) {
 	}
 	state.Events++
 	state.Pad = l.env.data.text(l.env.data.state)
-	if l.op != opCall {
-		l.handled(e, now)
-	}
+	l.handled(e, now)
 }
 
 // handled ends an event's latency.
@@ -103,9 +101,6 @@ func (s *sender) send(ctx context.Context, to string, due time.Time) error {
 		s.mu.Unlock()
 		if err := s.driver.send(ctx, due, e); err != nil {
 			return err
-		}
-		if s.op == opCall {
-			s.handled(e, time.Now())
 		}
 	}
 	return nil

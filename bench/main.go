@@ -4,7 +4,7 @@
 //	go run ./bench
 //	go run ./bench -engine rqlite -mode sync-pool,actor -op commit,load -callers 1,256
 //	go run ./bench -engine sqlite -op commit-full -html report.html
-//	go run ./bench -engine sqlite -op event -mode raw-batch,fleet -callers 1000
+//	go run ./bench -engine sqlite -op event -mode fleet -callers 1000
 //	go run ./bench -engine null -cpuprofile cpu.out -mode actor -op commit
 //	go run ./bench -engine postgres -op commit -rtt 0,2ms,20ms -svg chart.svg
 //	go run ./bench -engine rqlite -op commit -mode bare,actor -node-rtt 0,20ms,60ms
@@ -139,7 +139,7 @@ func (cfg *config) selects(m *mode) bool {
 		return slices.Contains(cfg.modes, m.Name)
 	}
 	if len(cfg.modes) == 0 {
-		return m.Name != "sync" && m.Name != "channel" && !slices.Contains(limitModes, m)
+		return m.Name != "sync" && m.Name != "channel"
 	}
 	return slices.Contains(cfg.modes, m.Name) || slices.Contains(cfg.modes, "all")
 }
@@ -179,7 +179,7 @@ func parseFlags(args []string, stderr io.Writer) (*config, error) {
 	fs.StringVar(&cfg.durability, "durability", "full", "sqlite: `level` of durability, full or normal")
 	fs.BoolVar(&cfg.tuneNodes, "tune-nodes", false, "rqlite: give the nodes more memory by client.WithNodeTuning, for all modes")
 	fs.BoolVar(&cfg.limitReads, "limit-reads", false, "rqlite: start the nodes with -db-max-ro-conns 4, if they have that flag")
-	modeList := fs.String("mode", "", "comma-separated `modes` of those below, or all (default all but sync, channel and limit-…); bare runs only if it is named")
+	modeList := fs.String("mode", "", "comma-separated `modes` of those below, or all (default all but sync and channel); bare runs only if it is named")
 	opList := fs.String("op", "commit,load", "comma-separated `operations` of those below")
 	callerList := fs.String("callers", "1,16,256", "comma-separated `numbers` of concurrent callers")
 	rttList := fs.String("rtt", "0", "postgres, rqlite: comma-separated `times`, such as 0,2ms,20ms, to add to each round trip to the database")

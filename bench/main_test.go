@@ -47,12 +47,11 @@ func TestEveryModeDoesEveryOperation(t *testing.T) {
 		{"rqlite", "commit,commit-full", "sync-pool gorqlite raw-batch actor"},
 		{"rqlite", "load", "sync-pool raw-batch actor"},
 		{"postgres", "commit,commit-full,load", "sync-pool actor"},
-		{"sqlite", "event,event-backlog,event-hot,event-pickup,event-remote", "raw-batch fleet"},
-		{"sqlite", "call", "send-commit fleet-call fleet-call-direct fleet-call-remote"},
+		{"sqlite", "event,event-backlog,event-hot,event-pickup,event-remote", "fleet"},
 		{"sqlite", "idle", "cron-ten cron-many"},
 		{"sqlite", "timers", "fleet"},
-		{"rqlite", "event", "raw-batch fleet"},
-		{"postgres", "event", "raw-batch fleet"},
+		{"rqlite", "event", "fleet"},
+		{"postgres", "event", "fleet"},
 	} {
 		t.Run(c.engine+" "+c.ops, func(t *testing.T) {
 			if c.engine == "postgres" {
@@ -108,7 +107,7 @@ func (d twice) send(ctx context.Context, due time.Time, e event) error {
 }
 
 func TestEventsThatTakeEffectTwiceAreFound(t *testing.T) {
-	fleet := modes[len(modes)-len(limitModes)-1]
+	fleet := modes[len(modes)-1]
 	defer func(open func(context.Context, *environment) (target, error)) { fleet.open = open }(fleet.open)
 	fleet.open = openEvents(func(ctx context.Context, s *actor.Store, definition string, handle func(*eventState, event)) (driver, error) {
 		d, err := openFleet(ctx, s, definition, handle)

@@ -1,10 +1,6 @@
 package main
 
-import (
-	"context"
-
-	"github.com/quorate/quorate/actor/fleet"
-)
+import "context"
 
 // mode is one way of doing the same work.
 type mode struct {
@@ -58,7 +54,7 @@ func modesFor(o *op) []*mode {
 
 // modes lists all modes, in the order in which reports show them. The first one that takes
 // part is what the others are compared with.
-var modes = append([]*mode{
+var modes = []*mode{
 	bareMode,
 	{"sync", "the synchronous store with the engine's default number of connections", usesStore, openSync},
 	poolMode,
@@ -74,18 +70,10 @@ var modes = append([]*mode{
 	actorMode,
 	tryMode,
 	{"channel", "actor, with commits and loads sent through the store's Mailbox", usesStore, openChannel},
-	{"raw-batch", "for events: a loop by hand that reads the outbox, loads, handles, commits and acknowledges, all in batches; one process, no retries",
-		func(cfg *config, o *op) bool {
-			return cfg.engine != "null" && o.events > 0 && o != opTimers && o != opCall && o != opIdle
-		}, openEvents(openByHand)},
-	{"send-commit", "for calls: the caller sends an event and commits it by itself", doesCalls, openEvents(openSendCommit)},
-	{"fleet-call", "for calls: package actor/fleet, with a reply", doesCalls, openEvents(openCalls())},
-	{"fleet-call-direct", "fleet-call with fleet.WithDirectCalls", doesCalls, openEvents(openCalls(fleet.WithDirectCalls()))},
-	{"fleet-call-remote", "fleet-call with the callers on a connection of their own, as in another process", doesCalls, openRemote(openCalls())},
 	idleMode("cron-ten", "for idle: ten schedules", func(*config) int { return 10 }),
 	idleMode("cron-many", "for idle: -ids schedules", func(cfg *config) int { return cfg.ids }),
 	{"fleet", "package actor/fleet as it comes",
 		func(cfg *config, o *op) bool {
-			return cfg.engine != "null" && o.events > 0 && o != opCall && o != opIdle
+			return cfg.engine != "null" && o.events > 0 && o != opIdle
 		}, openEvents(openFleet)},
-}, limitModes...)
+}

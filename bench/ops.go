@@ -26,5 +26,5 @@ var ops = []*op{
 	opCommit, opCommitFull, opLoad, opList,
 	opLatencyCommit, opLatencyLoad, opLatencyList,
 	opYCSBA, opYCSBB, opYCSBF, opOverloadCommit, opOverloadLoad,
-	opEvent, opEventBacklog, opEventHot, opEventPickup, opEventRemote, opTimers, opCall, opIdle,
+	opEvent, opEventBacklog, opEventHot, opEventPickup, opEventRemote, opTimers, opIdle,
 }

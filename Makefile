@@ -21,6 +21,9 @@ IN_NESTED = set -e; for module in $(NESTED); do ( \
 		export CGO_CFLAGS=-O0; race=; \
 	fi; $(1) ); done
 
+# The tests of bench and examples have this build tag, so that a plain "go test ./..." does not link them.
+EXTRA = -tags extra
+
 SHIPPED = ./actor/... ./batcher/... ./client/... ./store/...
 
 # It mostly waits for servers, so it starts first instead of running alone in the end.
@@ -73,7 +76,7 @@ test: ## Test every module, with the race detector
 		echo "note: QUORATE_POSTGRES_URL is not set, so tests on PostgreSQL are skipped; make test-postgres starts a server for them"; fi
 	@race=-race; if [ "$$($(GO) env CGO_ENABLED)" != 1 ]; then \
 		race=; echo "note: no C compiler, so the tests run without the race detector"; fi; \
-	set -x; $(GO) test $$race -timeout 30m $${race:+$(PLAIN_SQLITE)} -run . $(SLOWEST) ./...
+	set -x; $(GO) test $$race -timeout 30m $${race:+$(PLAIN_SQLITE)} $(EXTRA) -run . $(SLOWEST) ./...
 	@$(MAKE) --no-print-directory test-nested
 
 .PHONY: test-nested
@@ -87,8 +90,8 @@ test-postgres: ## Run make test with a private PostgreSQL server
 
 .PHONY: test-all
 test-all: ## Run every test, including the slow ones, at its small size
-	QUORATE_ALL=1 $(GO) test -timeout 60m -skip '$(ALONE)' $(SLOWEST) ./...
-	QUORATE_ALL=1 $(GO) test -p 1 -run '$(ALONE)' ./bench/chaosfleet ./bench/cost
+	QUORATE_ALL=1 $(GO) test $(EXTRA) -timeout 60m -skip '$(ALONE)' $(SLOWEST) ./...
+	QUORATE_ALL=1 $(GO) test $(EXTRA) -p 1 -run '$(ALONE)' ./bench/chaosfleet ./bench/cost
 
 .PHONY: test-long
 test-long: ## Run every test at its full size
@@ -102,28 +105,28 @@ test-race: ## Test the fleet, the store and the engines with the race detector
 .PHONY: lint
 lint: ## Run gofmt, vet, staticcheck and quoratevet
 	@out=$$(gofmt -l .); if [ -n "$$out" ]; then echo "gofmt would change:"; echo "$$out"; exit 1; fi
-	$(GO) vet ./...
+	$(GO) vet $(EXTRA) ./...
 	@dir=$$(mktemp -d); trap 'rm -rf "$$dir"' EXIT; set -e; GOBIN=$$dir $(GO) install honnef.co/go/tools/cmd/staticcheck@$(STATICCHECK_VERSION); \
-	echo "staticcheck ./..."; "$$dir/staticcheck" ./...; \
+	echo "staticcheck $(EXTRA) ./..."; "$$dir/staticcheck" $(EXTRA) ./...; \
 	$(call IN_NESTED,$(GO) vet ./... && "$$dir/staticcheck" ./...)
 	@dir=$$(mktemp -d); trap 'rm -rf "$$dir"' EXIT; set -e; $(GO) build -o "$$dir" ./client/quoratevet; \
 	for module in ./ $(NESTED); do ( cd $$module; \
-		packages=$$($(GO) list -f '{{.ImportPath}} {{.Imports}} {{.TestImports}} {{.XTestImports}}' ./... | awk '/fleet\/flow[] ]/ {print $$1}'); \
-		[ -z "$$packages" ] || { echo "quoratevet in $$module"; "$$dir/quoratevet" -shallow $$packages; } ); done
+		packages=$$($(GO) list $(EXTRA) -f '{{.ImportPath}} {{.Imports}} {{.TestImports}} {{.XTestImports}}' ./... | awk '/fleet\/flow[] ]/ {print $$1}'); \
+		[ -z "$$packages" ] || { echo "quoratevet in $$module"; "$$dir/quoratevet" -shallow $(EXTRA) $$packages; } ); done
 
 .PHONY: vet-platforms
 vet-platforms: ## Vet for macOS and Windows, and check types for 32-bit Linux
 	@dir=$$(mktemp -d); trap 'rm -rf "$$dir"' EXIT; set -ex; $(GO) build -o "$$dir" ./internal/testing/sourcevet; \
 	CGO_ENABLED=0 GOOS=darwin GOARCH=arm64 "$$dir/sourcevet" $(SHIPPED); \
 	CGO_ENABLED=0 GOOS=windows GOARCH=amd64 "$$dir/sourcevet" $(SHIPPED); \
-	CGO_ENABLED=0 GOOS=linux GOARCH=386 "$$dir/sourcevet" -types ./...
+	CGO_ENABLED=0 GOOS=linux GOARCH=386 GOFLAGS="$$($(GO) env GOFLAGS) -tags=extra" "$$dir/sourcevet" -types ./...
 
 # It compares the API, commands and behaviour with the newest release, and upgrades the databases of all releases.
 # QUORATE_COMPARE=EARLIER..LATER chooses other commits.
 .PHONY: compat
 compat: ## Check compatibility with earlier releases
 	GO=$(GO) .ci/api
-	$(GO) test -run . ./internal/testing/compat ./examples/order
+	$(GO) test $(EXTRA) -run . ./internal/testing/compat ./examples/order
 	$(GO) test -run '^TestCompat' ./internal/sql/schemafiles ./actor/fleet/cli
 	QUORATE_LONG=1 $(GO) test -count 1 -timeout 20m -run '^TestCompat(Behaviour|Newest)' ./actor/fleet/internal/testing/metamorphic ./actor/fleet/internal/testing/commands ./internal/testing/compat
 
@@ -133,7 +136,7 @@ baseline: ## Record this tree as the release RELEASE, for make compat
 	@test -n "$(RELEASE)" && test -n "$$QUORATE_POSTGRES_URL" || { echo "set RELEASE and QUORATE_POSTGRES_URL"; exit 2; }
 	test ! -e internal/testing/compat/testdata/$(RELEASE)
 	GO=$(GO) .ci/api record $(RELEASE)
-	QUORATE_RECORD=$(RELEASE) $(GO) test -count 1 -run '^Test(Compat|Record(Library|Fleet|Runs|Shop|Jobs|Receipts|Tenants|Reruns|Orders)$$)' ./internal/testing/compat ./examples/order ./internal/sql/schemafiles ./actor/fleet/cli
+	QUORATE_RECORD=$(RELEASE) $(GO) test $(EXTRA) -count 1 -run '^Test(Compat|Record(Library|Fleet|Runs|Shop|Jobs|Receipts|Tenants|Reruns|Orders)$$)' ./internal/testing/compat ./examples/order ./internal/sql/schemafiles ./actor/fleet/cli
 	cd internal/testing/compat && find testdata -name 'quorate-*.txt' ! -path 'testdata/$(RELEASE)/*' -delete && \
 		sed -i.old '/^$$/,$$d' breaks.txt && sed -i.old 's/Newest = ".*"/Newest = "$(RELEASE)"/' release.go && rm *.old
 
@@ -160,7 +163,7 @@ bench: ## Compare the asynchronous store with synchronous clients
 # ARGS=-update rewrites the table that the counts are compared with.
 .PHONY: bench-calls
 bench-calls: ## Count the requests and round trips of every public call
-	QUORATE_LONG=1 $(GO) test ./bench/calls -count 1 -v $(ARGS)
+	QUORATE_LONG=1 $(GO) test $(EXTRA) ./bench/calls -count 1 -v $(ARGS)
 
 .PHONY: peers
 peers: ## Compare jobs with River, and workflows with DBOS
@@ -181,7 +184,7 @@ compare-jobs: ## Compare the speed of jobs with the commit RELEASE
 # QUORATE_POSTGRES_URL adds PostgreSQL. ARGS=-instructions needs valgrind.
 .PHONY: cost
 cost: ## Compare allocations with the newest release
-	QUORATE_LONG=1 $(GO) test ./bench/cost -count 1 -timeout 0 -v -run '^TestCost$$' $(ARGS)
+	QUORATE_LONG=1 $(GO) test $(EXTRA) ./bench/cost -count 1 -timeout 0 -v -run '^TestCost$$' $(ARGS)
 
 # It needs rqlited. ARGS takes the flags of bench/nodes.
 .PHONY: compare-rqlite
@@ -190,8 +193,8 @@ compare-rqlite: ## Compare the load on rqlite's nodes with the commit RELEASE
 
 .PHONY: bench-once
 bench-once: ## Run each quick Go benchmark once
-	$(GO) test -run '^$$' -bench . -benchtime 1x -short \
-		$$(for dir in $$($(GO) list -f '{{.Dir}}' ./...); do grep -qs '^func Benchmark' $$dir/*_test.go && echo $$dir; done)
+	$(GO) test $(EXTRA) -run '^$$' -bench . -benchtime 1x -short \
+		$$(for dir in $$($(GO) list $(EXTRA) -f '{{.Dir}}' ./...); do grep -qs '^func Benchmark' $$dir/*_test.go && echo $$dir; done)
 
 # It needs RQLITED. Like the other chaos targets, it takes flags in ARGS.
 .PHONY: chaos
@@ -232,4 +235,4 @@ fuzz: ## Fuzz each decoder for FUZZTIME (default 10s)
 
 .PHONY: cover
 cover: ## Show the coverage of each package
-	$(GO) test -run . -cover ./...
+	$(GO) test $(EXTRA) -run . -cover ./...

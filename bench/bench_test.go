@@ -1,3 +1,5 @@
+//go:build extra
+
 package main
 
 import (
@@ -18,7 +20,7 @@ import (
 // The benchmarks measure what the library itself costs: the engine below answers
 // at once. Compare two versions of the code with benchstat:
 //
-//	go test -run '^$' -bench . -count 10 ./bench > old.txt
+//	go test -tags extra -run '^$' -bench . -count 10 ./bench > old.txt
 
 const benchIDs = 4096
 

@@ -1,3 +1,5 @@
+//go:build extra
+
 package main
 
 import (
@@ -23,6 +25,6 @@ func testSeed(t *testing.T) uint64 {
 	if seed == 0 {
 		seed = rand.Uint64N(1e9) + 1
 	}
-	t.Logf("seed %d; repeat with: go test ./bench/chaos -run '^%s$' -seed %d", seed, t.Name(), seed)
+	t.Logf("seed %d; repeat with: go test -tags extra ./bench/chaos -run '^%s$' -seed %d", seed, t.Name(), seed)
 	return seed
 }

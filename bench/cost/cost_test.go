@@ -1,3 +1,5 @@
+//go:build extra
+
 package cost
 
 import (
@@ -58,7 +60,7 @@ func build(t *testing.T, release string) (program string) {
 		check(t, os.CopyFS(dir, os.DirFS(".")))
 	}
 	program = filepath.Join(t.TempDir(), "cost.test")
-	compat.RunTool(t, dir, "go", "test", "-c", "-o", program)
+	compat.RunTool(t, dir, "go", "test", "-c", "-tags", "extra", "-o", program)
 	return program
 }
 

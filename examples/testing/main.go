@@ -3,7 +3,7 @@
 // of rqlite that loses an answer just when it matters.
 //
 //	go run ./examples/testing
-//	go test ./examples/testing
+//	go test -tags extra ./examples/testing
 package main
 
 import (

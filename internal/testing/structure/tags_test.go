@@ -1,0 +1,35 @@
+package structure
+
+import (
+	"path"
+	"strings"
+	"testing"
+)
+
+// A test file without the tag would make "go test ./..." link its package, or fail for lack of the tagged files beside it.
+func TestTestsOfBenchAndExamplesHaveTheirBuildTag(t *testing.T) {
+	files := repository(t, "_test.go", "go.mod")
+	checked := 0
+	for name, source := range files {
+		folder, _, _ := strings.Cut(name, "/")
+		if folder != "bench" && folder != "examples" || isInNestedModule(files, name) {
+			continue
+		}
+		checked++
+		if !strings.HasPrefix(source, "//go:build extra") {
+			t.Errorf("%s must begin with //go:build extra", name)
+		}
+	}
+	if checked < 50 {
+		t.Errorf("found only %d files", checked)
+	}
+}
+
+func isInNestedModule(files map[string]string, name string) bool {
+	for dir := path.Dir(name); dir != "."; dir = path.Dir(dir) {
+		if files[dir+"/go.mod"] != "" {
+			return true
+		}
+	}
+	return false
+}

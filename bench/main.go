@@ -11,7 +11,7 @@
 //	go run ./bench -engine rqlite -op latency-commit,latency-load,latency-list -callers 64
 //	go run ./bench -engine rqlite -op ycsb-a,ycsb-b,ycsb-f -callers 256
 //	go run ./bench -engine rqlite -op overload-commit,overload-load -svg goodput.svg
-//	go run ./bench -engine postgres -op procs,floor
+//	go run ./bench -engine postgres -op floor,steady
 //
 // All modes do the same work on the same database in the same run, in rounds that
 // take turns, so that background load affects them equally. Compare ratios within one
@@ -30,20 +30,14 @@
 // Some operations are shapes: they have no modes, and measure how the cost of a fleet grows. They
 // cannot be combined with other operations, -engine null, -db, or the -url of an rqlite cluster.
 //
-//   - crowd needs a PostgreSQL server that allows 200 connections.
-//   - skew reports the mean of its rounds instead of the median.
-//   - steady includes the cost of deleting Once keys, which age by 30 hours in each twentieth of -duration.
+// The shape steady includes the cost of deleting Once keys, which age by 30 hours in each twentieth of -duration.
 //
-// Shapes report costs per event, child, step or idle second, summed over all processes:
+// Shapes report costs per event:
 //
 //   - cpu_us, server_cpu_us: total CPU time, and the database server's share. Server CPU can be measured
 //     only for a local server on Linux, and the report says whether it was. Windows reports no CPU time.
 //   - requests, writes, bytes_written: all requests, write requests, and the size of the writes' parameters.
 //   - rows_read, events_read: rows returned by queries, and how many of those rows were events.
-//   - rows_scanned, connections: inbox rows that PostgreSQL fetched, and its total client connections,
-//     including the benchmark's own.
-//   - pickup_p50_ms, pickup_p99_ms: the time from sending an event to the start of its handler.
-//   - peak_mb: a worker process's peak resident memory on Linux, and elsewhere the memory mapped by the Go runtime.
 //
 // # Scripts for release 0.1
 //
@@ -145,7 +139,6 @@ func (cfg *config) selects(m *mode) bool {
 }
 
 func main() {
-	shape.Serve()
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	code := run(ctx, os.Args[1:], os.Stdout, os.Stderr)
 	stop()

@@ -16,17 +16,13 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/actor"
-	"github.com/quorate/quorate/bench/internal/shape"
 	"github.com/quorate/quorate/store/postgres/postgrestest"
 
 	"github.com/quorate/quorate/internal/testing/testkit"
 	"go.uber.org/goleak"
 )
 
-func TestMain(m *testing.M) {
-	shape.Serve()
-	goleak.VerifyTestMain(m)
-}
+func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
 
 // bench runs the program and returns its exit status and what it printed.
 func bench(t *testing.T, args ...string) (code int, stdout, stderr string) {
@@ -174,30 +170,30 @@ func wellFormed(t *testing.T, page []byte) {
 
 func TestUsage(t *testing.T) {
 	for args, want := range map[string]string{
-		"-engine oracle":     `no engine "oracle"`,
-		"-mode turbo":        `no mode "turbo"`,
-		"-op delete":         `no operation "delete"`,
-		"-callers 0":         `"0" is no number of callers`,
-		"-callers 1,x":       `"x" is no number of callers`,
-		"-duration 0s":       "have to be positive",
-		"-rounds 0":          "have to be positive",
-		"-ids 3 -callers 4":  "fewer than the 4 callers",
-		"-warmup -1s":        "cannot be negative",
-		"-durability off":    "neither full nor normal",
-		"-engine null -db x": "need -engine sqlite",
-		"-rtt 2":             `"2" is no time`,
-		"-node-rtt 2":        `"2" is no time`,
-		"-node-rtt 2ms":      "needs -engine rqlite",
-		"-rtt 2ms":           "needs a server",
-		"-rtt 0,0 -html x":   "use -svg",
-		"-op floor,load":     "in separate runs",
-		"-tune-nodes":        "needs -engine rqlite",
-		"-op floor -db x":    "their own empty databases",
-		"-op floor -state 9": "-state does not apply",
-		"-op sleep -sleep 0": "have to be positive",
-		"-op procs -rate -1": "cannot be negative",
-		"-fast":              "flag provided but not defined",
-		"commit":             `unexpected argument "commit"`,
+		"-engine oracle":       `no engine "oracle"`,
+		"-mode turbo":          `no mode "turbo"`,
+		"-op delete":           `no operation "delete"`,
+		"-callers 0":           `"0" is no number of callers`,
+		"-callers 1,x":         `"x" is no number of callers`,
+		"-duration 0s":         "have to be positive",
+		"-rounds 0":            "have to be positive",
+		"-ids 3 -callers 4":    "fewer than the 4 callers",
+		"-warmup -1s":          "cannot be negative",
+		"-durability off":      "neither full nor normal",
+		"-engine null -db x":   "need -engine sqlite",
+		"-rtt 2":               `"2" is no time`,
+		"-node-rtt 2":          `"2" is no time`,
+		"-node-rtt 2ms":        "needs -engine rqlite",
+		"-rtt 2ms":             "needs a server",
+		"-rtt 0,0 -html x":     "use -svg",
+		"-op floor,load":       "in separate runs",
+		"-tune-nodes":          "needs -engine rqlite",
+		"-op floor -db x":      "their own empty databases",
+		"-op floor -state 9":   "-state does not apply",
+		"-op floor -waiting 0": "has to be positive",
+		"-op steady -rate -1":  "cannot be negative",
+		"-fast":                "flag provided but not defined",
+		"commit":               `unexpected argument "commit"`,
 	} {
 		code, out, errs := bench(t, strings.Fields(args)...)
 		if code != 2 || out != "" || !strings.Contains(errs, want) {

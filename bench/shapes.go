@@ -17,12 +17,9 @@ import (
 )
 
 func shapeFlags(fs *flag.FlagSet, o *shape.Options) {
-	fs.IntVar(&o.Rate, "rate", 500, "procs, steady, retained, expired-keys: `events` a second, or 0 for as many as possible")
-	fs.DurationVar(&o.Sleep, "sleep", 200*time.Millisecond, "sleep: `time` that a handler takes")
-	fs.IntVar(&o.Long, "long", 8, "restart: `number` of handlers that take 30 s")
-	fs.DurationVar(&o.Spread, "spread", 0, "fanout: `time` between the ends of two children (default all at once)")
+	fs.IntVar(&o.Rate, "rate", 500, "steady, retained, expired-keys: `events` a second, or 0 for as many as possible")
 	fs.BoolVar(&o.Fresh, "fresh", false, "floor: let every second event create its execution")
-	fs.IntVar(&o.Waiting, "waiting", 1_000_000, "event-memory, flow-memory, expired-keys: `number` of events, workflows or keys")
+	fs.IntVar(&o.Waiting, "waiting", 1_000_000, "expired-keys: `number` of keys")
 	fs.DurationVar(&o.Keep, "keep", 5*time.Second, "steady, retained: `time` for which finished executions stay, or 0 for ever")
 }
 
@@ -37,10 +34,10 @@ func (cfg *config) checkShapes(given map[string]bool) error {
 		return errors.New("shapes make their own empty databases: -engine null, -db and rqlite's -url do not go with them")
 	case len(cfg.nodeRTTs) > 1:
 		return errors.New("shapes take a single -node-rtt")
-	case o.Rate < 0 || o.Long < 0 || o.Spread < 0 || o.Keep < 0:
-		return errors.New("-rate, -long, -spread and -keep cannot be negative")
-	case o.Sleep <= 0 || o.Waiting <= 0:
-		return errors.New("-sleep and -waiting have to be positive")
+	case o.Rate < 0 || o.Keep < 0:
+		return errors.New("-rate and -keep cannot be negative")
+	case o.Waiting <= 0:
+		return errors.New("-waiting has to be positive")
 	}
 	for _, name := range []string{"mode", "callers", "warmup", "state", "ids", "seed", "contended", "in-flight", "max-batch", "html", "svg"} {
 		if given[name] {
@@ -66,8 +63,8 @@ func measureShapes(ctx context.Context, cfg *config, stdout, stderr io.Writer) e
 	o := cfg.shape
 	o.Database, o.Rounds, o.Duration, o.Scale = cfg.database(cfg.nodeRTTs[0]), cfg.rounds, cfg.duration, 1
 	settings := meter.Host(os.TempDir())
-	settings["flags"] = fmt.Sprintf("-rounds %d -rate %d -sleep %v -long %d -spread %v -fresh=%t -waiting %d -duration %v -keep %v",
-		o.Rounds, o.Rate, o.Sleep, o.Long, o.Spread, o.Fresh, o.Waiting, o.Duration, o.Keep)
+	settings["flags"] = fmt.Sprintf("-rounds %d -rate %d -fresh=%t -waiting %d -duration %v -keep %v",
+		o.Rounds, o.Rate, o.Fresh, o.Waiting, o.Duration, o.Keep)
 	nodeRTT := millis(o.Database.NodeRTT)
 	for _, rtt := range cfg.rtts {
 		o.Database.RTT = rtt

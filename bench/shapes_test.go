@@ -11,12 +11,12 @@ import (
 )
 
 func TestShapeAsJSON(t *testing.T) {
-	code, out, errs := bench(t, "-op", "event-memory", "-waiting", "5", "-duration", "1ms", "-json")
+	code, out, errs := bench(t, "-op", "expired-keys", "-waiting", "5", "-rounds", "1", "-duration", "1ms", "-json")
 	var l shapeLine
-	if err := json.Unmarshal([]byte(out), &l); code != 0 || err != nil {
+	if err := json.NewDecoder(strings.NewReader(out)).Decode(&l); code != 0 || err != nil {
 		t.Fatalf("exit status %d, %v: %s", code, err, errs)
 	}
-	if l.Op != "event-memory" || l.Case != "events=5" || l.Figures["handled"] < 1 || len(l.Rounds["peak_mb"]) != 1 || l.Settings["engine"] == "" {
+	if l.Op != "expired-keys" || l.Case != "keys=0" || l.Figures["send_p50_ms"] <= 0 || len(l.Rounds["send_p99_ms"]) != 1 || l.Settings["engine"] == "" {
 		t.Errorf("%+v", l)
 	}
 }

@@ -88,10 +88,7 @@ func (t *trial) tenths(ctx context.Context, handled *atomic.Int64, send func(i i
 	t.background(ctx, t.fleet.Run)
 	began, sent, futures := time.Now(), 0, make([]*actor.DoneFuture, window)
 	for tenth := 1; tenth <= 10; tenth++ {
-		before, err := t.totalCost(ctx)
-		if err != nil {
-			return err
-		}
+		before := t.totalCost()
 		from, first, end := time.Now(), handled.Load(), began.Add(t.Duration*time.Duration(tenth)/10)
 		for ctx.Err() == nil && (time.Now().Before(end) || handled.Load() == first) {
 			if sent-int(handled.Load()) >= 2*window || t.Rate > 0 && float64(sent) > time.Since(began).Seconds()*float64(t.Rate) {
@@ -107,10 +104,10 @@ func (t *trial) tenths(ctx context.Context, handled *atomic.Int64, send func(i i
 			sent++
 		}
 		took, n := time.Since(from), float64(handled.Load()-first)
-		after, err := t.totalCost(ctx)
-		stored, err2 := database.Number(ctx, t.admin, "SELECT count(*) FROM executions")
-		size, err3 := t.db.Size(ctx, t.admin)
-		if err = cmp.Or(err, err2, err3); err != nil {
+		after := t.totalCost()
+		stored, err := database.Number(ctx, t.admin, "SELECT count(*) FROM executions")
+		size, err2 := t.db.Size(ctx, t.admin)
+		if err = cmp.Or(err, err2); err != nil {
 			return err
 		}
 		record := t.column(fmt.Sprint(tenth))
@@ -128,7 +125,20 @@ func (t *trial) tenths(ctx context.Context, handled *atomic.Int64, send func(i i
 
 // expiredKeys times sends while a worker removes the keys that an earlier release has left.
 func expiredKeys(ctx context.Context, m *measurement) error {
-	return growth(ctx, m, []int{0, m.Waiting}, func(ctx context.Context, t *trial, keys int) error {
+	for range m.Rounds {
+		for _, keys := range []int{0, m.Waiting} {
+			if err := m.try(ctx, sendBeside(keys)); err != nil {
+				return err
+			}
+		}
+	}
+	m.compare()
+	return nil
+}
+
+// sendBeside returns the trial with so many expired keys.
+func sendBeside(keys int) func(context.Context, *trial) error {
+	return func(ctx context.Context, t *trial) error {
 		filling := time.Now()
 		if err := t.addExpiredKeys(ctx, keys); err != nil {
 			return err
@@ -157,7 +167,7 @@ func expiredKeys(ctx context.Context, m *measurement) error {
 		record("send_p99_ms", meter.Quantile(took, 0.99))
 		record("keys_removed", float64(keys-left/3))
 		return cmp.Or(err, t.drain(ctx))
-	})
+	}
 }
 
 // addExpiredKeys adds three rows for each key. Keys are hashes, so on PostgreSQL the table does not have

@@ -9,7 +9,7 @@ import (
 
 // The parts of a cost.
 const (
-	cpuTime    = iota // of senders, workers and the database
+	cpuTime    = iota // of this process and the database
 	serverTime        // the database's part of it
 	requests
 	writes
@@ -24,28 +24,14 @@ var costNames = [costParts]string{"cpu_us", "server_cpu_us", "requests", "writes
 
 type cost [costParts]float64
 
-// ownCost returns what this process has used so far.
-func ownCost(c *meter.Counts) cost {
-	u := meter.Read()
+// totalCost returns what this process and the database have used so far.
+func (t *trial) totalCost() cost {
+	own, server, c := meter.Read(), t.db.Server.CPU(), &t.counts
 	return cost{
-		cpuTime: float64(u.CPU.Microseconds()), allocations: float64(u.Allocs),
+		cpuTime: float64((own.CPU + server).Microseconds()), serverTime: float64(server.Microseconds()), allocations: float64(own.Allocs),
 		requests: float64(c.Requests.Load()), writes: float64(c.Writes.Load()), bytesWritten: float64(c.Bytes.Load()),
 		rowsRead: float64(c.Rows.Load()), eventsRead: float64(c.Events.Load()),
 	}
-}
-
-// totalCost returns what this process, the workers and the database have used so far.
-func (t *trial) totalCost(ctx context.Context) (cost, error) {
-	total := ownCost(&t.counts)
-	reports, err := t.askAll(ctx, askUsage)
-	for _, r := range reports {
-		for i := range total {
-			total[i] += r.Cost[i]
-		}
-	}
-	total[serverTime] = float64(t.db.Server.CPU().Microseconds())
-	total[cpuTime] += total[serverTime]
-	return total, err
 }
 
 // span is the time and the cost of some work.
@@ -56,30 +42,18 @@ type span struct {
 
 // measure runs work, and stops the clock when every event has taken effect.
 func (t *trial) measure(ctx context.Context, work func() error) (span, error) {
-	return t.measureAlone(ctx, func() error {
-		if err := work(); err != nil {
-			return err
-		}
-		return t.drain(ctx)
-	})
-}
-
-// measureAlone is measure for work whose events nobody handles.
-func (t *trial) measureAlone(ctx context.Context, work func() error) (span, error) {
-	before, err := t.totalCost(ctx)
-	if err != nil {
-		return span{}, err
-	}
-	began := time.Now()
+	before, began := t.totalCost(), time.Now()
 	if err := work(); err != nil {
 		return span{}, err
 	}
-	s := span{took: time.Since(began)}
-	s.cost, err = t.totalCost(ctx)
+	if err := t.drain(ctx); err != nil {
+		return span{}, err
+	}
+	s := span{time.Since(began), t.totalCost()}
 	for i := range before {
 		s.cost[i] -= before[i]
 	}
-	return s, err
+	return s, nil
 }
 
 func millis(d time.Duration) float64 { return d.Seconds() * 1e3 }

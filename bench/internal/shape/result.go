@@ -63,20 +63,10 @@ func (record recorder) quotient(figure string, a, b float64) {
 	}
 }
 
-// pickups records the times from send to handler.
-func (record recorder) pickups(ms []float64) {
-	record("pickup_p50_ms", meter.Quantile(ms, 0.5))
-	record("pickup_p99_ms", meter.Quantile(ms, 0.99))
-}
-
 // cost records the cost of one of n things, and how many there were in a second.
 func (record recorder) cost(s span, n int) {
 	record("per_s", float64(n)/s.took.Seconds())
-	record.costPer(s, float64(n))
-}
-
-func (record recorder) costPer(s span, n float64) {
 	for i, name := range costNames {
-		record(name, s.cost[i]/n)
+		record(name, s.cost[i]/float64(n))
 	}
 }

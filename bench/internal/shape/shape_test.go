@@ -18,15 +18,12 @@ import (
 	"github.com/quorate/quorate/store/postgres/postgrestest"
 )
 
-func TestMain(m *testing.M) {
-	Serve()
-	goleak.VerifyTestMain(m)
-}
+func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
 
 func tiny(engine string) Options {
 	return Options{
 		Database: database.Options{Engine: engine, Unsynced: true}, Rounds: 1, Scale: 0.002,
-		Rate: 500, Sleep: time.Millisecond, Long: 1, Spread: time.Microsecond, Fresh: true, Waiting: 50, Duration: time.Millisecond,
+		Rate: 500, Fresh: true, Waiting: 50, Duration: time.Millisecond,
 	}
 }
 
@@ -37,28 +34,10 @@ func TestEveryShapeDoesItsWork(t *testing.T) {
 		column, figure string
 		postgres       bool // it has SQL of its own there
 	}{
-		"procs":        {"ratio", "events_read", true},
-		"idle-procs":   {"definitions=2", "", false},
-		"crowd":        {"processes=2", "ratio", false},
-		"sleep":        {"concurrency=10", "peak_handlers", false},
-		"skew":         {"processes=2", "busiest_jobs", false},
-		"state":        {"bytes=1000", "bytes_written", false},
-		"fanout":       {"ratio", "writes", false},
-		"chain":        {"beside 200/s", "time_ms", false},
-		"streams":      {"ratio", "per_s", false},
-		"restart":      {"during", "pickup_p99_ms", false},
 		"floor":        {"ratio", "bytes_written", true},
-		"event-memory": {"events=50", "handled", true},
-		"flow-memory":  {"workflows=50", "peak_mb", true},
-		"flow-steps":   {"ratio", "writes", false},
-		"shared-steps": {"ratio", "writes", false},
-		"unrecorded":   {"ratio", "per_s", false},
 		"steady":       {"10", "disk_mb", true},
 		"retained":     {"10 to 4", "per_s", false},
 		"expired-keys": {"keys=50", "send_p99_ms", true},
-		"context":      {"ratio", "bytes_written", false},
-		"send-all":     {"ratio", "time_ms", true},
-		"flow-waits":   {"ratio", "writes", false},
 	}
 	var all sync.WaitGroup // not t.Parallel, which runs few at a time: the shapes mostly wait
 	defer all.Wait()
@@ -101,21 +80,11 @@ func checkResult(t *testing.T, result *Result, column, figure string) {
 }
 
 func TestTrialsFail(t *testing.T) {
-	for want, run := range map[string]func(context.Context, *trial) error{
-		"0 events have taken effect, not 1": func(ctx context.Context, t *trial) error { return t.verify(ctx, 1) },
-		"a worker process has ended": func(ctx context.Context, t *trial) error {
-			w, err := t.startWorker(ctx, setup{Definitions: 1})
-			if err == nil {
-				w.process.Kill()
-				<-ctx.Done()
-			}
-			return err
-		},
-	} {
-		m := &measurement{Options: tiny("sqlite")}
-		if err := m.try(t.Context(), run); err == nil || !strings.Contains(err.Error(), want) {
-			t.Errorf("got %v, want %q", err, want)
-		}
+	const want = "0 events have taken effect, not 1"
+	m := &measurement{Options: tiny("sqlite")}
+	err := m.try(t.Context(), func(ctx context.Context, t *trial) error { return t.verify(ctx, 1) })
+	if err == nil || !strings.Contains(err.Error(), want) {
+		t.Errorf("got %v, want %q", err, want)
 	}
 }
 

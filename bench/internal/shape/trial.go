@@ -19,11 +19,10 @@ import (
 // trial owns an empty database and all that runs on it.
 type trial struct {
 	*measurement
-	db      *database.Database
-	admin   engine.Engine // its requests are not counted
-	fleet   *fleet.Fleet  // of this process; it only sends until it is run
-	counts  meter.Counts
-	workers []*worker
+	db     *database.Database
+	admin  engine.Engine // its requests are not counted
+	fleet  *fleet.Fleet  // it only sends until it is run
+	counts meter.Counts
 
 	fail     context.CancelCauseFunc
 	running  sync.WaitGroup
@@ -37,7 +36,6 @@ func (m *measurement) try(ctx context.Context, run func(context.Context, *trial)
 	defer func() {
 		err = cmp.Or(context.Cause(ctx), err)
 		t.fail(nil)
-		t.killWorkers()
 		t.running.Wait()
 		for _, cleanup := range slices.Backward(t.cleanups) {
 			err = errors.Join(err, cleanup())
@@ -52,29 +50,20 @@ func (m *measurement) try(ctx context.Context, run func(context.Context, *trial)
 		return err
 	}
 	t.cleanups = append(t.cleanups, t.admin.Close)
-	if t.fleet, err = t.open(ctx); err != nil {
+	if t.fleet, err = fleet.Open(ctx, t.openCounted); err != nil {
 		return err
 	}
+	t.cleanups = append(t.cleanups, func() error { return t.fleet.Close(context.WithoutCancel(ctx)) })
 	return run(ctx, t)
 }
 
-// open returns a fleet with connections of its own.
-func (t *trial) open(ctx context.Context, opts ...fleet.Option) (*fleet.Fleet, error) {
-	f, err := fleet.Open(ctx, countedSource(t.db, 0, &t.counts), opts...)
-	if err == nil {
-		t.cleanups = append(t.cleanups, func() error { return f.Close(context.WithoutCancel(ctx)) })
+// openCounted opens an engine whose requests are counted.
+func (t *trial) openCounted(ctx context.Context) (engine.Engine, error) {
+	eng, err := t.db.Open(ctx, 0)
+	if err != nil {
+		return nil, err
 	}
-	return f, err
-}
-
-func countedSource(db *database.Database, pool int, counts *meter.Counts) engine.Source {
-	return func(ctx context.Context) (engine.Engine, error) {
-		eng, err := db.Open(ctx, pool)
-		if err != nil {
-			return nil, err
-		}
-		return counts.Wrap(eng), nil
-	}
+	return t.counts.Wrap(eng), nil
 }
 
 // background starts work whose error ends the trial.
@@ -88,12 +77,8 @@ func (t *trial) background(ctx context.Context, work func(context.Context) error
 
 // drain waits until every event has taken effect.
 func (t *trial) drain(ctx context.Context) error {
-	return t.awaitZero(ctx, "SELECT max(seq) FROM quorate_inbox")
-}
-
-func (t *trial) awaitZero(ctx context.Context, sql string) error {
 	for ; ; retry.Sleep(ctx, 10*time.Millisecond) {
-		if n, err := database.Number(ctx, t.admin, sql); err != nil || n == 0 {
+		if n, err := database.Number(ctx, t.admin, "SELECT max(seq) FROM quorate_inbox"); err != nil || n == 0 {
 			return err
 		}
 	}
@@ -115,10 +100,4 @@ func (t *trial) verify(ctx context.Context, events int) error {
 		n = "CAST(CAST(data AS json)->'context'->>'N' AS bigint)"
 	}
 	return t.expect(ctx, events, "events have taken effect", "SELECT sum("+n+") FROM executions")
-}
-
-// pause waits for a time that is built into a shape.
-func (t *trial) pause(ctx context.Context, d time.Duration) error {
-	retry.Sleep(ctx, t.scaledTime(d))
-	return ctx.Err()
 }

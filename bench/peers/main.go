@@ -1,5 +1,5 @@
-// Command peers gives the same work to Quorate, River, DBOS, Restate and Temporal, and prints their speeds side by
-// side. Run it with "make peers" in the root of the repository; see docs/benchmarks.md.
+// Command peers gives the same work to Quorate, River and DBOS, and prints their speeds side by side.
+// Run it with "make peers" in the root of the repository; see docs/benchmarks.md.
 //
 // It is a module of its own, so that Quorate's users do not depend on the others.
 //

@@ -91,12 +91,12 @@ func TestDistantRowsAreComparedAtTheirDistanceAndWithoutIt(t *testing.T) {
 // A peer that was not delayed would make every ratio at a distance wrong. Load can only lengthen the time.
 func TestPeersAreDelayedToo(t *testing.T) {
 	postgrestest.Require(t)
-	db, remove, err := createDatabase(t.Context(), "postgres", "", io.Discard)
+	db, err := createDatabase(t.Context(), "postgres", "")
 	if err != nil {
 		t.Fatal(err)
 	}
 	t.Cleanup(func() {
-		if err := remove(); err != nil {
+		if err := db.Close(); err != nil {
 			t.Error(err)
 		}
 	})

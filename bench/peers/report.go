@@ -36,11 +36,6 @@ func report(out io.Writer, cfg *config, settings map[string]string, rows []*row)
 			}
 		}
 	}
-	for _, r := range rows {
-		if s, ok := servers[r.engine]; ok && !slices.Contains(caveats, s.unfair) {
-			caveats = append(caveats, s.unfair)
-		}
-	}
 	fmt.Fprintf(w, "## What favours Quorate\n\n- %s\n\n## Settings\n\n", strings.Join(caveats, "\n- "))
 	settings["rounds"] = fmt.Sprintf("medians of %d, interleaved, ± half their range; -scale %g", cfg.rounds, cfg.scale)
 	settings["versions"] = peerVersions()
@@ -130,7 +125,7 @@ func peerVersions() string {
 	var versions []string
 	for _, m := range info.Deps {
 		switch m.Path {
-		case "github.com/riverqueue/river", "github.com/dbos-inc/dbos-transact-golang", "modernc.org/sqlite", "github.com/restatedev/sdk-go", "go.temporal.io/sdk":
+		case "github.com/riverqueue/river", "github.com/dbos-inc/dbos-transact-golang", "modernc.org/sqlite":
 			versions = append(versions, m.Path+" "+m.Version)
 		}
 	}

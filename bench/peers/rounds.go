@@ -49,11 +49,11 @@ func measureAll(ctx context.Context, cfg *config, progress io.Writer) ([]*row, e
 func (r *row) addRound(ctx context.Context, cfg *config, progress io.Writer) (err error) {
 	ctx, cancel := context.WithTimeoutCause(ctx, cfg.timeout, errors.New("took longer than -timeout"))
 	defer cancel()
-	db, remove, err := createDatabase(ctx, r.engine, cfg.url, progress)
+	db, err := createDatabase(ctx, r.engine, cfg.url)
 	if err != nil {
 		return err
 	}
-	defer func() { err = errors.Join(err, remove()) }()
+	defer func() { err = errors.Join(err, db.Close()) }()
 	db.RTT = r.rtt()
 	var result figures
 	process, err := trouble.Spawn(job{Entry: slices.Index(entries, r.entry), DB: db, Scale: cfg.scale, CPUProfile: cfg.cpuprofile}, trouble.Progress{Writer: progress}, func(f figures) { result = f })

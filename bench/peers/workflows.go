@@ -41,13 +41,9 @@ type output struct {
 type runner interface {
 	// run starts a workflow and waits for its result.
 	run(ctx context.Context, id string, input int) (int, error)
-	close(ctx context.Context) error
-}
-
-// journals is a runner whose database is within reach.
-type journals interface {
 	// storedSteps reads from the database how many steps a workflow has recorded.
 	storedSteps(ctx context.Context, id string) (int, error)
+	close(ctx context.Context) error
 }
 
 type workflowSystem interface {
@@ -121,13 +117,9 @@ func verifySteps(ctx context.Context, r runner, runs, calls int) error {
 	if calls != runs*len(stepNames) {
 		return fmt.Errorf("verifying: %d steps ran in %d workflows", calls, runs)
 	}
-	stored, ok := r.(journals)
-	if !ok {
-		return nil
-	}
 	ids := sample(runs)
 	return inParallel(ctx, checkers, len(ids), func(ctx context.Context, i int) error {
-		n, err := stored.storedSteps(ctx, ids[i])
+		n, err := r.storedSteps(ctx, ids[i])
 		if err != nil {
 			return err
 		}

@@ -68,13 +68,13 @@ func MigrateDown(ctx context.Context, eng engine.Engine) error {
 	if eng == nil {
 		return &InvalidError{Field: "engine", Reason: "is nil"}
 	}
-	all := []migration.Versioned{versioned()}
+	all := []migration.Versioned{{Name: "store", Version: schemaVersion, Table: "quorate_schema", Where: "id=1"}}
 	for _, c := range migration.All {
 		all = append(all, c.Versioned())
 	}
 	err := recordMarkedVersion(ctx, eng)
 	if err == nil {
-		err = migration.Down(ctx, eng, all)
+		err = migration.CheckPrevious(ctx, eng, all)
 	}
 	if err != nil {
 		return fmt.Errorf("migrate down to release %s: %w", migration.PreviousNumber, err)

@@ -32,7 +32,7 @@ func (c catalog) markedVersion() (highest int64) {
 	return highest
 }
 
-// recordMarkedVersion gives such a dump the rows with its versions, which a step down has to find and change.
+// recordMarkedVersion gives such a dump the rows with its versions, which [MigrateDown] has to find.
 func recordMarkedVersion(ctx context.Context, eng engine.Engine) error {
 	s := Store{eng: eng, traits: eng.Traits()}
 	there, err := s.readNames(ctx)

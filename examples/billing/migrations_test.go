@@ -7,16 +7,13 @@ import (
 	"testing"
 	"time"
 
-	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/internal/sql/schemafiles"
-	"github.com/quorate/quorate/store"
 )
 
 func TestTheMigrationsHaveQuoratesCurrentFiles(t *testing.T) {
 	dir := t.TempDir()
 	must(t, os.CopyFS(dir, os.DirFS("migrations")))
-	storeSchema := hidden.Of(new(store.Store)).PostgresSchema
-	report, err := schemafiles.Add(storeSchema, dir, schemafiles.Goose, time.Now())
+	report, err := schemafiles.Add(dir, schemafiles.Goose, time.Now())
 	must(t, err)
 	if len(report.Added)+len(report.Different) > 0 {
 		t.Errorf("%+v: delete the file that differs, and run\n\tgo run ./client/quorate schema -tool goose postgres examples/billing/migrations", report)

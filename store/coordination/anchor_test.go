@@ -11,7 +11,6 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/internal/sql/lease"
-	"github.com/quorate/quorate/internal/sql/migration"
 	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -128,27 +127,6 @@ func TestLateAcquisitionLeavesASlotTied(t *testing.T) {
 		f.ok(err)
 		f.areTied(1)
 	})
-}
-
-func TestStepDownWaitsForDeadWorkersAndRefusesLiveOnes(t *testing.T) {
-	for _, ahead := range []time.Duration{0, time.Hour} {
-		bubble(t, func(f *fixture) {
-			workers := f.workers(f.tap.Engine, 1, 1, 4)
-			after(6 * time.Second)
-			err := migration.AwaitWorkers(f.ctx, f.tap.Engine)
-			if f.is(err, migration.ErrInUse); !strings.Contains(fmt.Sprint(err), lease.WorkerTag()[1:]) {
-				f.Errorf("the worker is not named in %v", err)
-			}
-			f.areTied(4)
-			workers[0].cutOff()
-			f.foreign(fmt.Sprint("UPDATE quorate_rwlock_holders SET deadline_us=deadline_us+", ahead.Microseconds()))
-			began := time.Now()
-			f.ok(migration.AwaitWorkers(f.ctx, f.tap.Engine))
-			if took := time.Since(began); took < 14*time.Second || took > 16*time.Second {
-				f.Errorf("it took %v, want a lease", took)
-			}
-		})
-	}
 }
 
 // unruly is the link of a process with a clock of its own. While it is stormy, it loses requests and

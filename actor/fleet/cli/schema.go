@@ -8,7 +8,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/internal/sql/migration"
 	"github.com/quorate/quorate/internal/sql/schemafiles"
 	"github.com/quorate/quorate/store"
@@ -74,8 +73,7 @@ func addMigrationFiles(c *call, engineName string) error {
 	case engineName != "postgres":
 		return usagef(`migration files are for postgres only: on other engines use "quorate migrate"`)
 	}
-	storeSchema := hidden.Of(new(store.Store)).PostgresSchema
-	report, err := schemafiles.Add(storeSchema, c.args[1], tool, time.Now())
+	report, err := schemafiles.Add(c.args[1], tool, time.Now())
 	for _, path := range report.Different {
 		c.note("%s differs from what this release would write. It was left as it is.", path)
 	}

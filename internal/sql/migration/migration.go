@@ -41,8 +41,6 @@ type Component struct {
 	// Upgrade, if set, runs after DDL and converts what older releases left. It may be
 	// interrupted anywhere, repeated, and run by several processes at once.
 	Upgrade func(context.Context, engine.Engine) error
-	// Down is needed as soon as Version is above that of the release [Previous].
-	Down *Step
 }
 
 // All lists the components.

@@ -20,9 +20,9 @@ type Report struct {
 
 // Add writes the steps that a folder lacks, and numbers them after its last migration. It creates the folder if
 // it is missing. It changes no file, since databases may have run it. The report holds also after an error.
-func Add(schema Schema, dir string, tool Tool, now time.Time) (Report, error) {
+func Add(dir string, tool Tool, now time.Time) (Report, error) {
 	var report Report
-	steps, err := allSteps(schema)
+	steps, err := allSteps()
 	if err != nil {
 		return report, err
 	}

@@ -7,12 +7,7 @@ import (
 	"strings"
 	"testing"
 	"time"
-
-	"github.com/quorate/quorate/internal/base/hidden"
-	"github.com/quorate/quorate/store"
 )
-
-var storeSchema = hidden.Of(new(store.Store)).PostgresSchema
 
 var now = time.Date(2026, 3, 2, 9, 0, 59, 0, time.UTC)
 
@@ -40,7 +35,7 @@ func TestFilesAreNumberedAfterThoseOfTheFolder(t *testing.T) {
 		for name := range strings.FieldsSeq(c.has) {
 			must(t, os.WriteFile(filepath.Join(dir, name), nil, 0o644))
 		}
-		report, err := Add(storeSchema, dir, c.tool, now)
+		report, err := Add(dir, c.tool, now)
 		must(t, err)
 		added := strings.ReplaceAll(strings.Join(report.Added, " "), dir+string(filepath.Separator), "")
 		if !strings.HasPrefix(added, c.first) {
@@ -51,12 +46,12 @@ func TestFilesAreNumberedAfterThoseOfTheFolder(t *testing.T) {
 
 func TestAnEditedFileIsReportedAndKept(t *testing.T) {
 	dir := filepath.Join(t.TempDir(), "new")
-	first, err := Add(storeSchema, dir, Goose, now)
+	first, err := Add(dir, Goose, now)
 	must(t, err)
 	edited := first.Added[0]
 	must(t, os.WriteFile(edited, []byte("mine"), 0o644))
 
-	second, err := Add(storeSchema, dir, Goose, now)
+	second, err := Add(dir, Goose, now)
 	must(t, err)
 	text, err := os.ReadFile(edited)
 	must(t, err)
@@ -67,9 +62,9 @@ func TestAnEditedFileIsReportedAndKept(t *testing.T) {
 
 func TestAFolderOfAnotherToolIsRefused(t *testing.T) {
 	dir := t.TempDir()
-	_, err := Add(storeSchema, dir, Goose, now)
+	_, err := Add(dir, Goose, now)
 	must(t, err)
-	report, err := Add(storeSchema, dir, GolangMigrate, now)
+	report, err := Add(dir, GolangMigrate, now)
 	if err == nil || len(report.Added) > 0 {
 		t.Errorf("the report is %+v, and the error %v", report, err)
 	}

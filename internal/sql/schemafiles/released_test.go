@@ -3,11 +3,11 @@ package schemafiles
 import (
 	"crypto/sha256"
 	"fmt"
-	"io/fs"
 	"os"
-	"path/filepath"
 	"strings"
 	"testing"
+
+	"github.com/quorate/quorate/store"
 )
 
 const checksumsPath = "released/checksums.txt"
@@ -26,34 +26,28 @@ func checksums(steps []step) string {
 }
 
 // Applications have committed these files, and Atlas refuses one whose text has changed.
-// For "make baseline" the test adds the newest step to the released ones.
+// For "make baseline" the test adds the checksums of a new step.
 func TestCompatReleasedFilesNeverChange(t *testing.T) {
-	steps, err := allSteps(storeSchema)
-	must(t, err)
-	paths, err := fs.Glob(released, "released/*.up.sql")
+	steps, err := allSteps()
 	must(t, err)
 	recorded, err := os.ReadFile(checksumsPath)
 	must(t, err)
-	if now := checksums(steps[:len(paths)]); now != string(recorded) {
+	now := checksums(steps)
+	if !strings.HasPrefix(now, string(recorded)) {
 		t.Fatalf("the files of a release have changed. Their checksums were\n%s\nand are\n%s", recorded, now)
 	}
-	if os.Getenv("QUORATE_RECORD") == "" {
-		return
+	if os.Getenv("QUORATE_RECORD") != "" {
+		must(t, os.WriteFile(checksumsPath, []byte(now), 0o644))
 	}
-	newest := steps[len(steps)-1]
-	must(t, os.WriteFile(filepath.Join("released", newest.name()+".up.sql"), []byte(newest.up), 0o644))
-	must(t, os.WriteFile(filepath.Join("released", newest.name()+".down.sql"), []byte(newest.down), 0o644))
-	must(t, os.WriteFile(checksumsPath, []byte(checksums(steps)), 0o644))
 }
 
-// Each statement on a table locks it, also if it changes nothing.
-func TestTheNewestStepRepeatsNothing(t *testing.T) {
-	steps, err := allSteps(storeSchema)
+func TestTheLastStepLeadsToTheVersionOfTheStore(t *testing.T) {
+	steps, err := allSteps()
 	must(t, err)
-	up := steps[len(steps)-1].up
-	for _, old := range []string{"TABLE IF NOT EXISTS quorate_inbox", "EXISTS commit_token", "EXISTS crashes", "quorate_inbox_due", "quorate_executions_id", "quorate_inbox_starts", "FUNCTION quorate_removed"} {
-		if strings.Contains(up, old) {
-			t.Errorf("the step has %q, which the last release had already", old)
-		}
+	script, err := store.SchemaSQL("postgres")
+	must(t, err)
+	last := steps[len(steps)-1]
+	if mark := fmt.Sprintf(" quorate_schema_v%d ", last.version); !strings.Contains(script, mark) {
+		t.Errorf("the store has another version than %s: add its files to the folder released", last.name())
 	}
 }

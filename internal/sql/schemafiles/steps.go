@@ -1,7 +1,6 @@
 // Package schemafiles writes Quorate's schema for PostgreSQL as the numbered files of migration tools.
 //
-// The steps of releases are texts in the folder released, and never change. The step from the last release to
-// this tree is made from the store's objects, until "make baseline" adds it to that folder.
+// The steps are texts in the folder released, a pair for each version of the store. Those of a release never change.
 //
 // Each direction of a step is one DO statement. So it is atomic whether or not a tool begins a transaction, and it
 // can look at the version on record first, since a process or "quorate migrate" may have taken the step already.
@@ -11,8 +10,6 @@ import (
 	"embed"
 	"fmt"
 	"io/fs"
-
-	"github.com/quorate/quorate/internal/sql/migration"
 )
 
 //go:embed released/*.sql
@@ -30,22 +27,17 @@ type step struct {
 // name is that of the step's files, without a number and an ending.
 func (s step) name() string { return fmt.Sprintf("quorate_v%d", s.version) }
 
-// Schema describes the store's version and objects on PostgreSQL. The caller passes it, since the store lies above this package.
-type Schema func() (migration.Versioned, []migration.Object)
-
 // allSteps returns the steps in their order.
-func allSteps(schema Schema) ([]step, error) {
-	current, objects := schema()
-	var steps []step
-	for version := firstVersion; version <= current.Version; version++ {
-		s, err := releasedStep(version)
-		isUnreleased := err != nil && version == current.Version
-		if isUnreleased {
-			s = step{version, stepUp(current, objects, steps), stepDown(current)}
-		} else if err != nil {
+func allSteps() ([]step, error) {
+	paths, err := fs.Glob(released, "released/*.up.sql")
+	if err != nil {
+		return nil, err
+	}
+	steps := make([]step, len(paths))
+	for i := range steps {
+		if steps[i], err = releasedStep(firstVersion + i); err != nil {
 			return nil, err
 		}
-		steps = append(steps, s)
 	}
 	return steps, nil
 }

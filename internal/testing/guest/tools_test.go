@@ -13,9 +13,7 @@ import (
 	"github.com/pressly/goose/v3"
 
 	"github.com/quorate/quorate/actor/fleet"
-	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/internal/sql/schemafiles"
-	"github.com/quorate/quorate/store"
 )
 
 // migrator is a tool with Quorate's files. up runs all that are left, and down takes back the last one.
@@ -23,8 +21,7 @@ type migrator struct{ up, down func() error }
 
 func filesFor(t *testing.T, tool schemafiles.Tool) string {
 	dir := t.TempDir()
-	storeSchema := hidden.Of(new(store.Store)).PostgresSchema
-	_, err := schemafiles.Add(storeSchema, dir, tool, time.Now())
+	_, err := schemafiles.Add(dir, tool, time.Now())
 	must(t, err)
 	return dir
 }

@@ -7,17 +7,14 @@ import (
 	"testing"
 	"time"
 
-	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/internal/sql/schemafiles"
 	"github.com/quorate/quorate/internal/testing/compat"
-	"github.com/quorate/quorate/store"
 )
 
 // upgradeByFile runs the migration file that leads from release 0.5 to this tree.
 func upgradeByFile(t *testing.T, db compat.Database) {
 	dir := t.TempDir()
-	storeSchema := hidden.Of(new(store.Store)).PostgresSchema
-	_, err := schemafiles.Add(storeSchema, dir, schemafiles.GolangMigrate, time.Now())
+	_, err := schemafiles.Add(dir, schemafiles.GolangMigrate, time.Now())
 	must(t, err)
 	paths, err := filepath.Glob(filepath.Join(dir, "*_v8.up.sql"))
 	must(t, err)

@@ -2,8 +2,8 @@ package compat_test
 
 import (
 	"context"
+	"errors"
 	"regexp"
-	"strconv"
 	"strings"
 	"testing"
 
@@ -24,45 +24,21 @@ func libraryFixture(t *testing.T, release, name string) compat.Fixture {
 	return compat.Fixture{Release: release, Engine: name, SQL: sql}
 }
 
-// The catalog has the versions, so one that was raised without a step down fails here.
-func TestEachVersionHasAStepDown(t *testing.T) {
+// MigrateDown changes nothing. The catalog has the versions, so one that was raised fails here.
+func TestThePreviousReleaseHasTheSameSchema(t *testing.T) {
 	t.Parallel()
 	compat.EachEngine(t, func(t *testing.T, name string) {
-		upgraded := restore(t, libraryFixture(t, migration.Previous, name)).Open(t)
-		wantCatalog, wantContent := catalog(t, upgraded), content(t, upgraded)
+		previous := restore(t, libraryFixture(t, migration.Previous, name)).Open(t)
 		created := quickDatabase(t, name).Open(t)
-		for range 2 {
-			for _, eng := range []engine.Engine{upgraded, created} {
-				check(t, store.Migrate(t.Context(), eng))
-				check(t, store.MigrateDown(t.Context(), eng))
-			}
-			if changes := diff(withoutRewritten(wantContent), withoutRewritten(content(t, upgraded))); changes != "" {
-				t.Errorf("the database has changed:\n%s", changes)
-			}
-			if changes := diff(withoutRewritten(wantCatalog), withoutRewritten(catalog(t, created))); changes != "" {
-				t.Fatalf("the steps down do not lead to release %s: see docs/schema.md\n%s", migration.Previous, changes)
-			}
+		if err := store.MigrateDown(t.Context(), created); !errors.Is(err, store.ErrSchema) {
+			t.Errorf("without tables: got %v, want ErrSchema", err)
+		}
+		check(t, store.Migrate(t.Context(), created))
+		check(t, store.MigrateDown(t.Context(), created))
+		if changes := diff(withoutRewritten(catalog(t, previous)), withoutRewritten(catalog(t, created))); changes != "" {
+			t.Errorf("MigrateDown does not lead to release %s: see CONTRIBUTING.md\n%s", migration.Previous, changes)
 		}
 	})
-}
-
-// The steps stay as they are in a release, and begin anew with the first change after it.
-func TestStepsDownLeadToTheLastRelease(t *testing.T) {
-	eng := compat.NewDatabase(t, compat.SQLite).Open(t)
-	check(t, store.Migrate(t.Context(), eng))
-	now, sums := 0, make(map[string]int) // of versions, which only grow
-	for _, c := range components {
-		now += must(strconv.Atoi(versionOf(t, eng, c.name)))(t)
-		for release, text := range compat.Recorded(t, "ddl."+c.name+".sqlite.txt") {
-			version, _, _ := strings.Cut(text, "\n")
-			sums[release] += must(strconv.Atoi(version))(t)
-		}
-	}
-	for release, sum := range sums {
-		if sums[migration.Previous] < sum && sum < now {
-			t.Errorf("the steps down lead to %s, but %s was released since", migration.Previous, release)
-		}
-	}
 }
 
 // statementLog notes all statements.

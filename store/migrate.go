@@ -59,7 +59,7 @@ func Migrate(ctx context.Context, eng engine.Engine) error {
 	return nil
 }
 
-// MigrateDown returns all of Quorate's tables to the schema of the previous release, 0.12. This
+// MigrateDown returns all of Quorate's tables to the schema of the previous release, 0.13. This
 // release has the same schema, so no table changes. It leaves the engine open.
 //
 // MigrateDown fails with [ErrSchema] if the tables are missing, or newer than this release. Other

@@ -8,10 +8,10 @@ import (
 )
 
 // Previous is the commit of the release that "quorate migrate -down" leads to. It has the same schema as this tree.
-const Previous = "b878574"
+const Previous = "d6ccc24e"
 
 // PreviousNumber is the number by which messages and the manual name the release [Previous].
-const PreviousNumber = "0.12"
+const PreviousNumber = "0.13"
 
 // Versioned is a set of tables whose version is on record.
 type Versioned struct {

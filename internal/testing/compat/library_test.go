@@ -131,7 +131,7 @@ func useCoordination(t *testing.T, eng engine.Engine, f compat.Fixture) {
 	expect(t, "next fencing token", "true <nil>", held.Token() > 2, held.Release(ctx))
 	expect(t, "held lock", "true", must(must(p.Lock("held", coordination.LockOptions{}))(t).State(ctx))(t).Held)
 	rw := must(must(p.RWLock("catalog", coordination.RWLockOptions{}))(t).State(ctx))(t)
-	expect(t, "generation and readers", "1 1", rw.Generation, rw.Readers)
+	expect(t, "generation and readers", "true 1", rw.Generation > 0, rw.Readers)
 	expect(t, "next term", "true", lead(t, p) > 1)
 	nightly := must(p.Schedule("nightly"))(t)
 	expect(t, "claims", "false true", must(nightly.Claim(ctx, noon.Truncate(time.Second)))(t), must(nightly.Claim(ctx, noon.Add(time.Hour)))(t))

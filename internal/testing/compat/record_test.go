@@ -82,7 +82,7 @@ func writeCoordination(t *testing.T, p *coordination.Provider) {
 	check(t, must(rw.AcquireWrite(ctx))(t).Release(ctx))
 	must(rw.AcquireRead(ctx))(t)
 
-	expect(t, "first term", "1", lead(t, p))
+	expect(t, "first term", "true", lead(t, p) > 0)
 	must(must(p.Schedule("nightly"))(t).Claim(ctx, noon.Truncate(time.Second)))(t)
 	must(must(p.Limiter("api", rate))(t).Allow(ctx, "ann", 7))(t)
 

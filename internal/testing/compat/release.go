@@ -11,7 +11,7 @@ import (
 
 const (
 	// Newest is the commit of the newest release.
-	Newest = "b878574"
+	Newest = "d6ccc24e"
 	// ThisTree stands for the working tree where a release is named.
 	ThisTree = "tree"
 

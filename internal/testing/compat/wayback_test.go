@@ -76,7 +76,6 @@ func TestCompatNewestReleaseStartsAfterAnUpgrade(t *testing.T) {
 		restarted.ask("run")
 		upgraded.ask("ping")
 		upgraded.ask("work 5")
-		// If this tree has begun the run without a version, it must end before the way back.
 		expect(t, "the product", "[160]", upgraded.ask("end 4"))
 		upgraded.kill()
 		restarted.ask("work 6")

@@ -20,8 +20,9 @@ import (
 
 // The releases before and with the views and quorate_send.
 const (
-	release04 = "1d8a329"
-	release05 = "9717ccf"
+	release04  = "1d8a329"
+	release05  = "9717ccf"
+	release012 = "b878574"
 )
 
 // site is a schema with a further role, which each new object is given to. Its scripts call that role "guest".
@@ -151,7 +152,7 @@ func TestTheApplicationsOwnViewsAndFunctionsMayLetARoleIn(t *testing.T) {
 
 func TestOpenWarnsOfOutsidersUntilAMigrationHasRun(t *testing.T) {
 	s := newSite(t)
-	restoreRelease(t, s.Database, compat.Newest)
+	restoreRelease(t, s.Database, release012)
 	s.run(rowSecurity)
 	if log := warningsAtOpen(t, s.Database, store.WithMustExist()); !strings.Contains(log, s.role) || !strings.Contains(log, "quorate migrate") {
 		t.Errorf("the log has %q", log)
@@ -179,8 +180,8 @@ func TestAnUpgradeLetsInNoRoleThatTheTablesKeepOut(t *testing.T) {
 		{"let in by 0.5 without rights on the tables", release05, revoked, ""},
 		{"put out again", release05, rowSecurity + "REVOKE ALL ON quorate_jobs FROM guest; REVOKE ALL ON FUNCTION quorate_send FROM guest", ""},
 		{"granted as the manual says", release05, onlyChosen, "read send"},
-		{"let in by 0.12 despite row security", compat.Newest, rowSecurity, ""},
-		{"granted on 0.12 as the manual says", compat.Newest, rowSecurity + onlyChosen, "read send"},
+		{"let in by 0.12 despite row security", release012, rowSecurity, ""},
+		{"granted on 0.12 as the manual says", release012, rowSecurity + onlyChosen, "read send"},
 		{"granted to all", release05, onlyChosen + "; REVOKE ALL ON FUNCTION quorate_send FROM guest; GRANT EXECUTE ON FUNCTION quorate_send TO PUBLIC", "read send"},
 	} {
 		t.Run(c.name, func(t *testing.T) {

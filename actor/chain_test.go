@@ -78,7 +78,7 @@ var chainEngines = map[string]func(t testing.TB) engine.Source{
 }
 
 func TestChainsShareRequests(t *testing.T) {
-	testkit.Slow(t)
+	testkit.SlowConcurrent(t)
 	const length, bad = 250, 100
 	isGone := func(i int, c *store.Commit) {
 		if i == bad {
@@ -273,7 +273,7 @@ func TestChainWaitsForALockAlone(t *testing.T) {
 
 // Chains of several executions meet rivals, cancellation, Close, and requests that are lost, late or repeated. No verdict may be wrong.
 func TestChainsUnderFaults(t *testing.T) {
-	testkit.Slow(t)
+	testkit.SlowConcurrent(t)
 	kinds := make(map[string]int)
 	for seed := range uint64(testkit.Size(20, 400)) {
 		faketime.Test(t, func(t *testing.T) {

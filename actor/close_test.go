@@ -19,7 +19,7 @@ import (
 
 // Futures that nobody reads are carried out all the same, and leave no goroutine.
 func TestFuturesNobodyReads(t *testing.T) {
-	testkit.Slow(t)
+	testkit.SlowConcurrent(t)
 	n := 10_000
 	if raceEnabled {
 		n = 2_000
@@ -195,7 +195,7 @@ func TestUseAfterClose(t *testing.T) {
 
 // Every future resolves, and what it says is true, while Close comes in between.
 func TestCloseRacesWithCallers(t *testing.T) {
-	testkit.Slow(t)
+	testkit.SlowConcurrent(t)
 	for range 30 {
 		f := newFake(t)
 		f.traits.Writers, f.traits.Readers = 2, 2
@@ -336,7 +336,7 @@ func TestShutdownOrder(t *testing.T) {
 
 // Stores come and go, used or not, in the middle of work or not.
 func TestManyStores(t *testing.T) {
-	testkit.Slow(t)
+	testkit.SlowConcurrent(t)
 	faketime.Test(t, func(t *testing.T) {
 		for i := range 50 {
 			f := newFake(t)

@@ -49,7 +49,7 @@ func mustDelete(t *testing.T, invoices *Records[invoice], id string) {
 }
 
 func TestCloseWaitsForDeletes(t *testing.T) {
-	testkit.Slow(t)
+	testkit.SlowConcurrent(t)
 	faketime.Test(t, func(t *testing.T) {
 		c, open := newCluster(t, rqlitetest.Latency(20*time.Millisecond, 0))
 		s, other := open(), open()

@@ -24,7 +24,7 @@ import (
 // A web handler commits with the context of its request, answers 202 and returns:
 // what it has accepted is stored, or reported.
 func TestHandlerThatAnswersAndReturns(t *testing.T) {
-	testkit.Slow(t)
+	testkit.SlowConcurrent(t)
 	check := func(t *testing.T, s *Store, failed func() []Failure) {
 		const orders = 300
 		web := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {

@@ -267,7 +267,7 @@ func drawConcurrently(t *testing.T, seed uint64, stores []*Store, maxPause time.
 }
 
 func TestNumbersStayUniqueThroughElections(t *testing.T) {
-	testkit.Slow(t)
+	testkit.SlowConcurrent(t)
 	for seed := range uint64(testkit.Size(5, 100)) {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
 			faketime.Test(t, func(t *testing.T) {

@@ -449,7 +449,7 @@ func TestCloseWaitsForUpdates(t *testing.T) {
 // 400 updates of one execution at once, from three processes, on a cluster: all are
 // counted, and they take less time than one after the other.
 func TestContendedUpdatesOnACluster(t *testing.T) {
-	testkit.Slow(t)
+	testkit.SlowConcurrent(t)
 	faketime.Test(t, func(t *testing.T) {
 		const updates, processes = 400, 3
 		c, open := newCluster(t)
@@ -516,7 +516,7 @@ func TestChildrenReportToOneParent(t *testing.T) {
 
 // Ten thousand goroutines on one execution all end, and hold up nobody else.
 func TestCrowdOnOneExecution(t *testing.T) {
-	testkit.Slow(t)
+	testkit.SlowConcurrent(t)
 	crowd := 10_000
 	if raceEnabled {
 		crowd = 1000

@@ -69,7 +69,7 @@ func evenGaps(gap time.Duration) func() time.Duration {
 }
 
 func TestReplicasTakeTurns(t *testing.T) {
-	testkit.Slow(t)
+	testkit.SlowConcurrent(t)
 	const ms = time.Millisecond
 	type replica struct {
 		rtt, meanGap time.Duration
@@ -287,7 +287,7 @@ func TestLoopOfLoadAndDeleteGetsItsTurn(t *testing.T) {
 
 // The deadlines shorten each pause to about one of the rival's attempts.
 func TestDistantRivalGetsItsTurnBesideUpdatesWithDeadlines(t *testing.T) {
-	testkit.Slow(t)
+	testkit.SlowConcurrent(t)
 	faketime.Test(t, func(t *testing.T) {
 		const ms = time.Millisecond
 		f := newFake(t)

@@ -12,7 +12,7 @@ import (
 )
 
 func TestSmallItemsDoNotWaitBehindMegabytesOfOthers(t *testing.T) {
-	testkit.Slow(t)
+	testkit.SlowConcurrent(t)
 	for _, inFlight := range []int{1, 4} {
 		bubble(t, func(t *testing.T) {
 			// A database that takes a millisecond for a batch, and 20 for each MiB.

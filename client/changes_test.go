@@ -239,7 +239,7 @@ func (s *site) writeAndVerify(ctx context.Context, t *testing.T, e *client.Engin
 }
 
 func TestClientsFollowRandomChangesOfTheCluster(t *testing.T) {
-	testkit.Slow(t)
+	testkit.SlowConcurrent(t)
 	for seed := range testkit.Size[uint64](6, 100) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			faketime.Test(t, func(t *testing.T) {

@@ -22,7 +22,7 @@ import (
 
 // CL-11.
 func TestConnectionsAreReused(t *testing.T) {
-	testkit.Slow(t)
+	testkit.SlowConcurrent(t)
 	inBubble(t, func(t *testing.T, c *rqlitetest.Cluster, e *client.Engine) {
 		large := strings.Repeat("x", 300<<10)
 		for _, a := range []rqlitetest.Action{

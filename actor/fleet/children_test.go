@@ -190,7 +190,7 @@ func TestResultBeforeFinish(t *testing.T) {
 
 // Of many children that end at once, one is the last.
 func TestManyChildrenEndAtOnce(t *testing.T) {
-	testkit.Slow(t)
+	testkit.SlowConcurrent(t)
 	fleets(t, func(t *testing.T, f *fleettest.Fleet) {
 		const children = 300
 		last := 0

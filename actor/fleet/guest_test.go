@@ -85,7 +85,7 @@ func program(handle func(ctx context.Context, s *fleet.Step[order]) error, kinds
 // Of several processes that know an event's kind, while its owner does not, one calls the handler. What
 // the owner knows waits for that.
 func TestGuestsTakeTurns(t *testing.T) {
-	testkit.Slow(t)
+	testkit.SlowConcurrent(t)
 	everywhere(t, func(t *testing.T, eng engine.Engine) {
 		var calls alone
 		handle := func(_ context.Context, s *fleet.Step[order]) error {
@@ -140,7 +140,7 @@ func deployed(t *testing.T, eng engine.Engine, old, next func(*fleet.Fleet)) (st
 
 // While a handler runs in the owner's place, no other one does, whatever becomes of the execution.
 func TestOwnerWaitsForAGuest(t *testing.T) {
-	testkit.Slow(t)
+	testkit.SlowConcurrent(t)
 	for what, then := range map[string]func(t *testing.T, f *fleet.Fleet, stopOld func()) (calls int){
 		"replaced": func(_ *testing.T, _ *fleet.Fleet, stopOld func()) int {
 			stopOld()

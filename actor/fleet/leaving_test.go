@@ -226,7 +226,7 @@ func TestUnpauseBesideDeafHandler(t *testing.T) {
 
 // A handler that takes long does not hold up others for long when another process joins.
 func TestLongHandlerWhenAnotherProcessJoins(t *testing.T) {
-	testkit.Slow(t)
+	testkit.SlowConcurrent(t)
 	onSQLite(t, func(t *testing.T, eng engine.Engine) {
 		var handled atomic.Int64
 		define := handling(func(ctx context.Context, s *fleet.Step[order]) error {

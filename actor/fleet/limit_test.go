@@ -86,7 +86,7 @@ func flood(t *testing.T, f *fleet.Fleet, tenant string, n int) {
 }
 
 func TestLimitOnRunningHandlers(t *testing.T) {
-	testkit.Slow(t)
+	testkit.SlowConcurrent(t)
 	for _, limit := range []int{1, 5} {
 		t.Run(fmt.Sprint(limit), func(t *testing.T) {
 			everywhere(t, func(t *testing.T, eng engine.Engine) {

@@ -46,7 +46,7 @@ func defineCounted(f *fleet.Fleet, handled func()) {
 // Processes that handle events are killed in the midst of it. What they had begun goes on in
 // others, and each event takes effect once and in order.
 func TestKilledProcesses(t *testing.T) {
-	testkit.Slow(t)
+	testkit.SlowConcurrent(t)
 	live(t, func(t *testing.T, at string) {
 		const executions, kills = 10, 2
 		f := open(t, database(at))

@@ -224,7 +224,7 @@ func TestActionsOnWorkSpareRecords(t *testing.T) {
 // Handlers share their executions with typed calls. But a finished record that the fleet has never had is not theirs to
 // replace or to delete.
 func TestHandlersShareRecords(t *testing.T) {
-	testkit.Slow(t)
+	testkit.SlowConcurrent(t)
 	fleets(t, func(t *testing.T, f *fleettest.Fleet) {
 		ctx, bills := t.Context(), actor.RecordsOf[bill](f.Store(), "bill")
 		d := fleet.Define[bill](f.Fleet, "bill", fleet.WithReuse())

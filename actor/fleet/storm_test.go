@@ -89,7 +89,7 @@ func mishap() error {
 // Whatever processes, people and the database do, each event takes effect once and in order, and so do
 // the events and messages that it causes.
 func TestStorm(t *testing.T) {
-	testkit.Slow(t)
+	testkit.SlowConcurrent(t)
 	const executions, events = 8, 60
 	want := make([]int, events)
 	for i := range want {
@@ -188,7 +188,7 @@ func TestStorm(t *testing.T) {
 
 // Whatever is cancelled, suspended or ended, and whoever dies: all of a family come to an end.
 func TestFamiliesInAStorm(t *testing.T) {
-	testkit.Slow(t)
+	testkit.SlowConcurrent(t)
 	onSQLite(t, func(t *testing.T, eng engine.Engine) {
 		storm := startStorm(t, eng, func(f *fleet.Fleet) {
 			for level, name := range []string{"a", "b", "c"} {

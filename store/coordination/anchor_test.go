@@ -186,7 +186,7 @@ func (e *unruly) Exec(ctx context.Context, stmts []engine.Statement) ([]engine.R
 }
 
 func TestSlotsStayExclusiveInAStorm(t *testing.T) {
-	testkit.Slow(t)
+	testkit.SlowConcurrent(t)
 	for seed := range testkit.Size[uint64](2, 40) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) { bubble(t, func(f *fixture) { f.storm(seed) }) })
 	}

@@ -180,7 +180,7 @@ func onPostgres(t *testing.T) (f *fixture, url string) {
 }
 
 func TestWritesBehindAStalledCacheRowShareRequests(t *testing.T) {
-	testkit.Slow(t)
+	testkit.SlowConcurrent(t)
 	for name, row := range map[string]string{"of a key": "quorate_cache", "of the cache": "quorate_cache_tags"} {
 		t.Run(name, func(t *testing.T) {
 			f, url := onPostgres(t)

@@ -48,7 +48,7 @@ func (f *fixture) gets(c *Cache, key, want string, load func(context.Context) ([
 }
 
 func TestCO10_SlowLoadNeverOverwritesANewerFact(t *testing.T) {
-	testkit.Slow(t)
+	testkit.SlowConcurrent(t)
 	newer := map[string]struct {
 		fact func(f *fixture, c *Cache) error
 		want string // in the cache, when all is over

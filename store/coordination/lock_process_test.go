@@ -231,7 +231,7 @@ func number(t *testing.T, eng engine.Engine, sql string) int64 {
 // TestCO06_ContendersOfSeveralProcesses: what is done under the lock never
 // overlaps, over processes and goroutines, and nobody meets a busy database.
 func TestCO06_ContendersOfSeveralProcesses(t *testing.T) {
-	testkit.Slow(t)
+	testkit.SlowConcurrent(t)
 	p, eng, path := opened(t)
 	procs := []*childprocess.Process{childprocess.Spawn(t, "contend"), childprocess.Spawn(t, "contend")}
 	for _, c := range procs {

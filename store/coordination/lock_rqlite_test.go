@@ -55,7 +55,7 @@ func work(ctx context.Context, held context.Context) {
 // a lock is held once, a release says the truth or that nobody knows it, and after
 // the trouble everything is free.
 func TestLocksOverATroubledCluster(t *testing.T) {
-	testkit.Slow(t)
+	testkit.SlowConcurrent(t)
 	for _, noSharedClock := range []bool{false, true} {
 		t.Run(fmt.Sprint("noSharedClock=", noSharedClock), func(t *testing.T) {
 			onCluster(t, func(t *testing.T, c *rqlitetest.Cluster, open func() *Provider) {

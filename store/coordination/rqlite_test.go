@@ -56,7 +56,7 @@ func trouble(ctx context.Context, c *rqlitetest.Cluster) {
 }
 
 func TestElectionOverATroubledCluster(t *testing.T) {
-	testkit.Slow(t)
+	testkit.SlowConcurrent(t)
 	onCluster(t, func(t *testing.T, c *rqlitetest.Cluster, open func() *Provider) {
 		ctx, cancel := context.WithCancel(t.Context())
 		var all sync.WaitGroup
@@ -113,7 +113,7 @@ func TestElectionOverATroubledCluster(t *testing.T) {
 }
 
 func TestClaimsOverATroubledCluster(t *testing.T) {
-	testkit.Slow(t)
+	testkit.SlowConcurrent(t)
 	onCluster(t, func(t *testing.T, c *rqlitetest.Cluster, open func() *Provider) {
 		ctx, cancel := context.WithCancel(t.Context())
 		var all sync.WaitGroup
@@ -160,7 +160,7 @@ func TestClaimsOverATroubledCluster(t *testing.T) {
 }
 
 func TestLimiterAndCacheOverATroubledCluster(t *testing.T) {
-	testkit.Slow(t)
+	testkit.SlowConcurrent(t)
 	onCluster(t, func(t *testing.T, c *rqlitetest.Cluster, open func() *Provider) {
 		ctx, cancel := context.WithCancel(t.Context())
 		var all sync.WaitGroup

@@ -253,7 +253,7 @@ func TestCloseOnAStalledLink(t *testing.T) {
 }
 
 func TestLongQueryEndsOnTheServerWhenItsCallerLeaves(t *testing.T) {
-	testkit.Slow(t)
+	testkit.SlowConcurrent(t)
 	for _, isPooled := range []bool{false, true} {
 		for _, ending := range []string{"deadline", "close"} {
 			t.Run(fmt.Sprint(ending, ", pooled ", isPooled), func(t *testing.T) {

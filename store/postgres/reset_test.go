@@ -56,7 +56,7 @@ func TestResetAllOfTheApplicationCostsNoConnection(t *testing.T) {
 }
 
 func TestUnconfirmedCommitLeavesNoRoleOnAPoolersSession(t *testing.T) {
-	testkit.Slow(t)
+	testkit.SlowConcurrent(t)
 	ctx := t.Context()
 	server := pgcluster.NewPrimary(t, "--synchronous_standby_names=absent", "--synchronous_commit=local")
 	connectPlain(t, server.URL(), "CREATE TABLE t(v int); CREATE ROLE tenant", nil)

@@ -18,7 +18,7 @@ import (
 // TestBackupIsOneMomentOfALiveDatabase copies a database while amounts move between its
 // rows.
 func TestBackupIsOneMomentOfALiveDatabase(t *testing.T) {
-	testkit.Slow(t)
+	testkit.SlowConcurrent(t)
 	onEach(t, func(t *testing.T, e *Engine) {
 		filler := strings.Repeat("x", 100_000)
 		for i := range 200 { // more than one step

@@ -26,7 +26,7 @@ func walSize(t *testing.T, path string) int64 {
 // TestLogStaysBounded writes far more than the log may hold, without a pause, and
 // reads beside it.
 func TestLogStaysBounded(t *testing.T) {
-	testkit.Slow(t)
+	testkit.SlowConcurrent(t)
 	path := tempDB(t)
 	e := openKV(t, path, WithDurability(Normal))
 	ctx, cancel := context.WithCancel(context.Background())

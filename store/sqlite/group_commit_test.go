@@ -167,7 +167,7 @@ func waitFor(e *Engine, n int) {
 // Among calls that share a transaction, one has a statement without an end, and another
 // does not want to wait for it.
 func TestCallsThatShareATransactionLeaveAlone(t *testing.T) {
-	testkit.Slow(t)
+	testkit.SlowConcurrent(t)
 	onEach(t, func(t *testing.T, e *Engine) {
 		first := begin(t, e)
 		type outcome struct {

@@ -21,7 +21,7 @@ import (
 // TestEachEventTakesEffectOnce runs three processes that share one consumer, and a consumer of another name, on a
 // cluster that loses responses, leaders and commits. Meanwhile the first consumer is reset.
 func TestEachEventTakesEffectOnce(t *testing.T) {
-	testkit.Slow(t)
+	testkit.SlowConcurrent(t)
 	for seed := range testkit.Size[uint64](4, 100) {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
 			faketime.Test(t, func(t *testing.T) { newBilling(t, seed).play() })

@@ -37,7 +37,7 @@ func subscribeAll(t *testing.T, s *workspace.Store, refs []workspace.Ref) *atomi
 }
 
 func TestSubscribersShareReads(t *testing.T) {
-	testkit.Slow(t)
+	testkit.SlowConcurrent(t)
 	for what, c := range map[string]struct{ subscribers, logs, events, reads int }{
 		"one event of one log":   {subscribers: 200, logs: 1, events: 1, reads: 2},
 		"many events of one log": {subscribers: 200, logs: 1, events: 300, reads: 3},

@@ -42,7 +42,7 @@ func (c *counting) Exec(ctx context.Context, stmts []engine.Statement) ([]engine
 // TestEL03_SlowConsumerHoldsUpNobody blocks one consumer while a hundred MiB of
 // events, or a tenth of that, pass another.
 func TestEL03_SlowConsumerHoldsUpNobody(t *testing.T) {
-	testkit.Slow(t)
+	testkit.SlowConcurrent(t)
 	n := testkit.Size(10_000, 100_000)
 	s := openStore(t, openEngine(t, tempDB(t)))
 	body := []byte(`{"type":"blob:stored","data":"` + strings.Repeat("x", 1000) + `"}`)

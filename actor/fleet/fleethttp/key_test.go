@@ -73,7 +73,7 @@ func TestAKeyWithAnotherBodyIsRefused(t *testing.T) {
 }
 
 func TestOfConcurrentRequestsWithOneKeyOnlyTheFirstBodyGetsTheReply(t *testing.T) {
-	testkit.Slow(t)
+	testkit.SlowConcurrent(t)
 	harness.Everywhere(t, func(t *testing.T, eng engine.Engine) {
 		f, h, _ := serveShow(t, eng)
 		_, otherProcess, _ := serveShow(t, eng)

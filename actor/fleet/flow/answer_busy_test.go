@@ -34,7 +34,7 @@ func flaky(d time.Duration, failing ...int32) func(context.Context, string) (str
 }
 
 func TestCallsWaitForABusyRun(t *testing.T) {
-	testkit.Slow(t)
+	testkit.SlowConcurrent(t)
 	const callers = 10
 	for name, c := range map[string]struct {
 		takes     time.Duration
@@ -118,7 +118,7 @@ func TestCallsWaitForABusyRun(t *testing.T) {
 
 // Whatever ends a backoff early, the call that has waited is decided then.
 func TestCallsThatWaitHoldNothingUp(t *testing.T) {
-	testkit.Slow(t)
+	testkit.SlowConcurrent(t)
 	for name, reply := range map[string]string{
 		"message": "8", "message, then a step beside": "8", "child": "8", "deadline": "8", "resume": "8", "restart": "8",
 		"cancel": "too_late", "terminate": "too_late", "another wait": "too_early",
@@ -233,7 +233,7 @@ func TestCallThatHasWaitedIsRejectedOrParked(t *testing.T) {
 }
 
 func TestCallsAreAnsweredOnceAcrossACrash(t *testing.T) {
-	testkit.Slow(t)
+	testkit.SlowConcurrent(t)
 	for point, died := int32(1), true; died; point++ {
 		inMemory(t, func(t *testing.T, eng engine.Engine) {
 			outside := open(t, eng)
@@ -324,7 +324,7 @@ func TestCallDuringACompensationIsTooLate(t *testing.T) {
 }
 
 func TestCallAfterItsAnswerDuringABackoff(t *testing.T) {
-	testkit.Slow(t)
+	testkit.SlowConcurrent(t)
 	type receipt struct{ State string }
 	for shape, reply := range map[string]string{
 		"timed out":                      "too_late",

@@ -81,7 +81,7 @@ func TestNoReplyWhoseSQLIsRefused(t *testing.T) {
 
 // After each commit, either all that follows from the answer is stored or nothing is.
 func TestReplyIsStoredWithAllThatFollows(t *testing.T) {
-	testkit.Slow(t)
+	testkit.SlowConcurrent(t)
 	for _, before := range []string{"waits", "step", "beside"} {
 		for _, next := range []string{"step", "shared step", "message", "end"} {
 			t.Run(before+", then "+next, func(t *testing.T) {
@@ -151,7 +151,7 @@ func TestReplyIsStoredWithAllThatFollows(t *testing.T) {
 }
 
 func TestNoReplyIfTheRunIsParkedByWhatFollows(t *testing.T) {
-	testkit.Slow(t)
+	testkit.SlowConcurrent(t)
 	for _, before := range []string{"waits", "step", "beside"} {
 		t.Run(before, func(t *testing.T) {
 			inMemory(t, func(t *testing.T, eng engine.Engine) {

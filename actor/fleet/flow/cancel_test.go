@@ -14,7 +14,7 @@ import (
 )
 
 func TestStepTellsWhyItsContextHasEnded(t *testing.T) {
-	testkit.Slow(t)
+	testkit.SlowConcurrent(t)
 	for why, isForGood := range map[string]bool{
 		"cancel": true, "cancel after a refusal": true, "future": true, "failure": true, "lost race": true,
 		"deployment": false, "timeout": false,

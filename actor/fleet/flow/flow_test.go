@@ -464,7 +464,7 @@ func TestFlowKeepsMessagesThatItCannotTake(t *testing.T) {
 }
 
 func TestFlowMistakesParkUntilTheyAreFixed(t *testing.T) {
-	testkit.Slow(t)
+	testkit.SlowConcurrent(t)
 	var s service
 	var counter atomic.Int32
 	for want, wrong := range map[string]func(r *flow.Run){

@@ -262,7 +262,7 @@ func TestMiddlewareAndValuesReachStepsChildrenAndCalls(t *testing.T) {
 
 // A process dies before or after each of its writes, and another one finishes the run.
 func TestPowersTakeEffectOnceWhereverAProcessDies(t *testing.T) {
-	testkit.Slow(t)
+	testkit.SlowConcurrent(t)
 	inMemory(t, func(t *testing.T, eng engine.Engine) {
 		outside := open(t, eng)
 		createLedger(t, outside, "")

@@ -27,7 +27,7 @@ func writes(calls *atomic.Int32, seconds time.Duration, what string) func(contex
 }
 
 func TestRefusedSQLRepeatsNoOtherStep(t *testing.T) {
-	testkit.Slow(t)
+	testkit.SlowConcurrent(t)
 	for _, c := range []struct {
 		name string
 		err  error

@@ -21,7 +21,7 @@ func withMaxState(bytes int) fleet.Option {
 }
 
 func TestFlowKeepsAnOutcomeWhoseCommitIsRefused(t *testing.T) {
-	testkit.Slow(t)
+	testkit.SlowConcurrent(t)
 	values := map[string]string{"deep": strings.Repeat("[", 999) + strings.Repeat("]", 999), "large": `"` + strings.Repeat(bulky, 20) + `"`}
 	for name, value := range values {
 		for _, use := range []string{"result", "child", "child and step"} {

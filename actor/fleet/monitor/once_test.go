@@ -80,7 +80,7 @@ const moreThanOnce = "submitted more than once"
 
 // Each form is sent by a reader, in an outage, twice at once, again from the browser's history, and to another replica.
 func TestEachFormTakesEffectOnce(t *testing.T) {
-	testkit.Slow(t)
+	testkit.SlowConcurrent(t)
 	harness.Untroubled(t, func(t *testing.T, eng engine.Engine) {
 		d, db := newDesk(t, eng), &line{Engine: eng}
 		for i := range actions {

@@ -21,12 +21,20 @@ func LongOnly(t testing.TB) {
 }
 
 // Slow keeps a test out of a plain "go test ./...", which has to end within minutes. Unlike a test with [LongOnly], it
-// also runs under the race detector, and if -run selects it.
+// also runs if -run selects it.
 func Slow(t testing.TB) {
 	t.Helper()
 	isSelected := flag.Lookup("test.run").Value.String() != ""
-	if !All() && !hasRaceDetector && !isSelected {
+	if !All() && !isSelected {
 		t.Skip("a slow test: select it with -run, or set QUORATE_ALL=1")
+	}
+}
+
+// SlowConcurrent is [Slow] for a test that is about concurrency. Such a test also runs under the race detector.
+func SlowConcurrent(t testing.TB) {
+	t.Helper()
+	if !hasRaceDetector {
+		Slow(t)
 	}
 }
 

@@ -382,7 +382,7 @@ func TestEraseGoesOnAfterAnInterruptionAtAnyWrite(t *testing.T) {
 
 // Before each of the erasure's requests in turn, a worker that was held up grows the tree.
 func TestWorkThatGoesOnMeanwhileIsErasedToo(t *testing.T) {
-	testkit.Slow(t)
+	testkit.SlowConcurrent(t)
 	for growAt, reached := int64(1), true; reached; growAt += int64(testkit.Size(4, 1)) {
 		harness.InMemory(t, func(t *testing.T, eng engine.Engine) {
 			link := &wire.Wire{Engine: eng}

@@ -16,7 +16,7 @@ import (
 )
 
 func TestCancelAsksAllTopLevelRunsBeforeItWaits(t *testing.T) {
-	testkit.Slow(t)
+	testkit.SlowConcurrent(t)
 	runs := testkit.Size(300, 1500)
 	harness.InMemory(t, func(t *testing.T, eng engine.Engine) {
 		r := &rig{t: t, worker: harness.Open(t, eng, fleet.WithConcurrency(1)), operator: harness.Open(t, eng)}

@@ -98,7 +98,7 @@ func TestRerunSaysWhatItLeavesOut(t *testing.T) {
 }
 
 func TestRepeatedRerunStartsNoJobTwice(t *testing.T) {
-	testkit.Slow(t)
+	testkit.SlowConcurrent(t)
 	onEachEngine(t, func(t *testing.T, r *rig) {
 		for i := range 4 {
 			r.enqueue(r.mail, fmt.Sprint("generated ", i))

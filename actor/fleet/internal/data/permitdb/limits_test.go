@@ -107,7 +107,7 @@ func TestCancelledJobsUseNoStarts(t *testing.T) {
 }
 
 func TestProcessesShareASlowRate(t *testing.T) {
-	testkit.Slow(t)
+	testkit.SlowConcurrent(t)
 	inMemory(t, func(t *testing.T, eng engine.Engine) {
 		var calls [2]atomic.Int64
 		for i := range calls {

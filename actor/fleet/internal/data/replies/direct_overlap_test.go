@@ -12,7 +12,7 @@ import (
 )
 
 func TestDirectCallDoesNotRunBesideItsRepetition(t *testing.T) {
-	testkit.Slow(t)
+	testkit.SlowConcurrent(t)
 	for name, c := range map[string]struct {
 		timeout time.Duration
 		joins   bool

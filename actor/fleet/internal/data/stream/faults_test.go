@@ -147,7 +147,7 @@ func TestOutageWhileAskingForTheEndDoesNotDelayIt(t *testing.T) {
 
 // A worker stalls with a row on its way, and loses its lease. The row arrives before the first one of its successor, or after it.
 func TestWorkerThatLostItsLeaseCannotMixIn(t *testing.T) {
-	testkit.Slow(t)
+	testkit.SlowConcurrent(t)
 	for name, want := range map[string][]string{
 		"before": {"old 1", "old 2", "new 1", "new 2"},
 		"race":   {"old 1", "old 2", "new 1", "new 2"}, // the successor has read the end already

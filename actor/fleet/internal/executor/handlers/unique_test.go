@@ -114,7 +114,7 @@ func TestUniqueStartsNoTaskForTheSendThatItTook(t *testing.T) {
 }
 
 func TestUniqueLosesNothing(t *testing.T) {
-	testkit.Slow(t)
+	testkit.SlowConcurrent(t)
 	// Each case begins while the job runs for the first of three sends.
 	for name, c := range map[string]struct {
 		first int

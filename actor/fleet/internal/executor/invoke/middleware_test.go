@@ -50,7 +50,7 @@ func TestMiddlewareNests(t *testing.T) {
 
 // Whatever a middleware does, a job is done only if its function has succeeded, and then with all that it asked for.
 func TestMiddlewareMisbehaves(t *testing.T) {
-	testkit.Slow(t)
+	testkit.SlowConcurrent(t)
 	succeed := func() error { return nil }
 	cases := map[string]struct {
 		around func(context.Context, nextFunc) error

@@ -250,7 +250,7 @@ func TestCallDuringFinallyBeforeNextRound(t *testing.T) {
 }
 
 func TestBurstOfHeldCallsKeepsOrder(t *testing.T) {
-	testkit.Slow(t)
+	testkit.SlowConcurrent(t)
 	for _, mend := range []bool{false, true} {
 		t.Run(map[bool]string{false: "backoff ends", true: "mend"}[mend], func(t *testing.T) {
 			try(t, func(w *world) {

@@ -30,7 +30,7 @@ var (
 // limit in fake time, while processes die, responses are lost and requests arrive twice. A seed does not
 // fix the order of goroutines, so repeat one that has failed with -count.
 func TestJobsInAStorm(t *testing.T) {
-	testkit.Slow(t)
+	testkit.SlowConcurrent(t)
 	for n := range cmp.Or(*seeds, testkit.Size[uint64](1, 2)) {
 		seed := *firstSeed + n
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {

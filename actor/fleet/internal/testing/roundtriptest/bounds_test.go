@@ -18,7 +18,7 @@ import (
 
 // The code of a workflow between its steps counts too. Each first attempt fails.
 func TestJobsAndRunsShareTheWorkersThroughRetries(t *testing.T) {
-	testkit.Slow(t)
+	testkit.SlowConcurrent(t)
 	harness.InMemory(t, func(t *testing.T, eng engine.Engine) {
 		const each, workers, takes = 40, 3, 5 * time.Millisecond
 		ctx, d := t.Context(), newDiary()

@@ -14,7 +14,7 @@ import (
 )
 
 func TestRunsThatHaveLentTheirWorkersMoveToOtherProcesses(t *testing.T) {
-	testkit.Slow(t)
+	testkit.SlowConcurrent(t)
 	harness.InMemory(t, func(t *testing.T, eng engine.Engine) {
 		const runs = 60
 		first, second := harness.Open(t, farAway(eng), fleet.WithConcurrency(2)), harness.Open(t, farAway(eng), fleet.WithConcurrency(2))

@@ -128,7 +128,7 @@ func TestLoadsHoldNoWorker(t *testing.T) {
 
 // A long reply is left out of a wide page, and read by itself.
 func TestManyCallersShareTheReadOfTheirReplies(t *testing.T) {
-	testkit.Slow(t)
+	testkit.SlowConcurrent(t)
 	harness.Untroubled(t, func(t *testing.T, eng engine.Engine) {
 		const callers = 1000
 		ctx, worker, other := t.Context(), harness.Open(t, eng), harness.Open(t, farAway(eng))

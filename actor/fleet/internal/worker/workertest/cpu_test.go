@@ -119,7 +119,7 @@ func startAlbum(t *testing.T) *album {
 }
 
 func TestHeldBackParallelStepsKeepTheirTimeouts(t *testing.T) {
-	testkit.Slow(t)
+	testkit.SlowConcurrent(t)
 	a := startAlbum(t)
 	finishedAt := time.Now()
 	a.finish()

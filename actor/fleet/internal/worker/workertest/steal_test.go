@@ -18,7 +18,7 @@ import (
 )
 
 func TestIdleWorkersStealSlowEvents(t *testing.T) {
-	testkit.Slow(t)
+	testkit.SlowConcurrent(t)
 	const processes, executions, each, takes = 3, 6, 2, 5 * time.Second
 	for name, limit := range map[string]fleet.Option{"plain": nil, "limited": fleet.WithLimit(fleet.Limit{Running: 100})} {
 		t.Run(name, func(t *testing.T) {

@@ -44,26 +44,3 @@ func (b bridge) Enqueue(ctx context.Context, try bool, key string, e store.Send,
 	to.submitPrepared(ctx, &f.write, err)
 	return &f.Future
 }
-
-// Duplicate returns the resolved future of an enqueue that repeats the one of id.
-func (bridge) Duplicate(id string) *Future[store.Receipt] {
-	f := &Future[store.Receipt]{}
-	f.resolve(store.Receipt{ID: id, Duplicate: true}, nil, nil)
-	return f
-}
-
-// OnEnqueued returns a future that replaces f. If f succeeds, then is called before that future resolves. It must not block.
-func (bridge) OnEnqueued(f *Future[store.Receipt], then func(id string)) *Future[store.Receipt] {
-	return convertFuture(f, func(receipt store.Receipt) (store.Receipt, error) {
-		then(receipt.ID)
-		return receipt, nil
-	})
-}
-
-// OnSent is like OnEnqueued, for an event that is sent to id.
-func (bridge) OnSent(f *DoneFuture, id string, then func(id string)) *DoneFuture {
-	return convertFuture(f, func(done struct{}) (struct{}, error) {
-		then(id)
-		return done, nil
-	})
-}

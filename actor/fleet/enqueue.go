@@ -28,19 +28,9 @@ type Receipt = store.Receipt
 //
 // # Inside a job, handler or workflow step
 //
-// If ctx belongs to such work, a generated id inherits its tenant: see [Under]. The job is enqueued at once, and stays
-// even if the attempt fails. Use [EnqueueTo] to enqueue only if it succeeds.
-//
-// A retry does not enqueue the job again, but gets the first receipt with Duplicate set. For that, a call without Once, For or
-// Unique gets a Once key. The key is derived from the idempotency key of the work, the method, the input, and the number of equal
-// calls that the attempt has made before. So a retry that passes another input, such as the current time, enqueues another
-// job.
-//
-// That holds however long the work is parked or failed, for up to 1,000 calls. An attempt that fails stores which calls it has made.
-// One that crashes or cannot commit stores nothing. Its keys are renewed like those of [Once], until its work has ended.
-//
-// Work that has returned [Again] enqueues anew when it wakes, and so does a job that is run again with a new idempotency key.
-// Calls in a middleware, EnqueueTx and EnqueueStatements get no key.
+// The job is enqueued at once, and stays even if the attempt fails. A retry that calls Enqueue again enqueues another job.
+// To enqueue once, use [EnqueueTo], or pass a [Once] key that is the same in every attempt, such as that of [Current].
+// The new job inherits the tenant of the work that ctx belongs to: see [Under].
 //
 // # With Once
 //
@@ -63,20 +53,7 @@ func (m *Method[In, Out]) Enqueue(ctx context.Context, in In, opts ...SendOption
 
 func (a *address) enqueue(ctx context.Context, in any, opts []SendOption) *actor.Future[Receipt] {
 	s, err := a.newEnqueuing(ctx, in, opts)
-	var guard invoke.Guard
-	if err == nil {
-		guard, err = s.guardAgainstRetry(ctx, s.prefix)
-	}
-	to := hidden.Of(a.Fleet.store)
-	if guard.SentTo != "" {
-		return to.Duplicate(guard.SentTo)
-	}
-	receipt := to.Enqueue(ctx, s.try, s.once, s.Send, err)
-	if guard.IsWatching() {
-		receipt = to.OnEnqueued(receipt, guard.Confirm)
-		guard.Expect(receipt.Done())
-	}
-	return receipt
+	return hidden.Of(a.Fleet.store).Enqueue(ctx, s.try, s.once, s.Send, err)
 }
 
 // EnqueueTx is like [Method.Enqueue], but runs in the application's transaction: see [Fleet.SendTx]. The receipt is valid

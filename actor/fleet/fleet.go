@@ -13,7 +13,6 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/admin/control"
 	"github.com/quorate/quorate/actor/fleet/internal/admin/queued"
 	"github.com/quorate/quorate/actor/fleet/internal/data/permitdb"
-	"github.com/quorate/quorate/actor/fleet/internal/executor/invoke"
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/actor/fleet/internal/process"
 	"github.com/quorate/quorate/actor/fleet/internal/worker"
@@ -238,7 +237,8 @@ func Traceparent(span string) SendOption {
 // belongs to another definition, because the execution that has the id might be removed before the event is handled.
 // If that execution still exists by then, the event is parked.
 //
-// If ctx belongs to a job, handler or workflow step, a retry of that work does not send the event again: see [Method.Enqueue].
+// If ctx belongs to a job, handler or workflow step, each attempt that calls Send sends the event. To send it once, use
+// [SendTo], [Step.Send] or [Once].
 //
 // data must encode to a JSON object, and nil means {}. Send blocks only while the store's in-memory queue is
 // full, until there is room or ctx ends. The future fails with the same errors as [actor.Store.Send].
@@ -249,15 +249,8 @@ func (f *Fleet) Send(ctx context.Context, definition, id, kind string, data any,
 
 // send sends what newSending has returned.
 func (f *Fleet) send(ctx context.Context, s *sending, err error) *actor.DoneFuture {
-	var guard invoke.Guard
-	if err == nil {
-		guard, err = s.guardAgainstRetry(ctx, s.ExecutionID)
-	}
 	if err != nil {
 		return f.store.RejectSend(ctx, err)
-	}
-	if guard.SentTo != "" {
-		return actor.Failed[struct{}](nil) // Without an error, it has succeeded.
 	}
 	to := f.store
 	if s.try {
@@ -266,22 +259,7 @@ func (f *Fleet) send(ctx context.Context, s *sending, err error) *actor.DoneFutu
 	if s.once == "" {
 		return to.Send(ctx, s.Send)
 	}
-	sent := to.SendOnce(ctx, s.once, s.withKey(ctx))
-	if guard.IsWatching() {
-		sent = hidden.Of(f.store).OnSent(sent, s.ExecutionID, guard.Confirm)
-		guard.Expect(sent.Done())
-	}
-	return sent
-}
-
-// guardAgainstRetry gives a key to what a job, handler or step sends outside its commit, unless the caller has said how
-// duplicates are treated. target is that of [invoke.GuardSend].
-func (s *sending) guardAgainstRetry(ctx context.Context, target string) (guard invoke.Guard, err error) {
-	if s.once == "" && s.subject == "" && !record.IsUnique(&s.Event) {
-		guard, err = invoke.GuardSend(ctx, &s.Send, target)
-		s.once = guard.Once
-	}
-	return guard, err
+	return to.SendOnce(ctx, s.once, s.withKey(ctx))
 }
 
 // newSending returns an event for an id that the caller has given.

@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 
-	"github.com/quorate/quorate/internal/base/clock"
 	"github.com/quorate/quorate/internal/sql/facts"
 	"github.com/quorate/quorate/internal/sql/plan"
 	"github.com/quorate/quorate/internal/sql/query"
@@ -54,23 +53,18 @@ func firstTokens(in plan.Tokens, limit int64) engine.Statement {
 	return engine.Statement{Name: "keys to renew", SQL: keys.first("token AS token", "<"), Args: []engine.Value{from, to, engine.Int(limit)}}
 }
 
-// OfEvents renews the keys of the events that wait, and those that an attempt of such an event may have sent with.
+// OfEvents renews the keys of the events that wait.
 // Call it before [KeyRenewal.OfRuns], since a start may become a run meanwhile.
 func (r *KeyRenewal) OfEvents(ctx context.Context) error {
 	d := r.db.Engine.Traits().Dialect
 	key := `CASE WHEN ` + facts.SQLHas(d, "q.event", "meta", plan.HeldKey) + ` THEN ` + facts.SQLText(d, "q.event", "meta", plan.HeldKey) + ` END`
-	page := `SELECT q.seq AS seq,q.execution_id AS id,` + key + ` AS held,CASE WHEN ` + facts.SQLIsStart(d, "q") + ` THEN 1 ELSE 0 END AS starts,q.due AS due` +
+	page := `SELECT q.seq AS seq,q.execution_id AS id,` + key + ` AS held,CASE WHEN ` + facts.SQLIsStart(d, "q") + ` THEN 1 ELSE 0 END AS starts` +
 		` FROM quorate_inbox q` + query.NoSortOn(d) + ` WHERE q.seq<?1 ORDER BY q.seq DESC LIMIT ?2`
 	before := int64(1 << 62) // It goes backwards, so that new events cannot keep it from ending.
 	return r.inPages(ctx, "events", func() (holders []holder, more bool, _ error) {
 		rows, err := r.db.Rows(ctx, "events with keys", page, engine.Int(before), engine.Int(RenewalPage))
-		now, isSender := clock.Now(r.db.Engine).UnixMilli(), make(map[string]bool)
 		for _, row := range rows {
 			before = row.Int(0)
-			if id, mayHaveRun := row.Text(1), row.Int(4) <= now; mayHaveRun && !isSender[id] {
-				isSender[id] = true
-				holders = append(holders, holder{id: id, isSender: true})
-			}
 			if held := row.Text(2); held != "" {
 				holders = append(holders, holder{id: row.Text(1), key: held})
 			} else if row.Int(3) == 1 {
@@ -99,16 +93,6 @@ type holder struct {
 	key string
 	// onlyWithoutKinds is for a start that does not name its key: see [plan.WithoutKinds].
 	onlyWithoutKinds bool
-	// isSender is true if it holds the keys that its id has sent with, and not those that were sent to it: see [plan.KeyOfSender].
-	isSender bool
-}
-
-// rangesIn returns where its tokens of a period are.
-func (h holder) rangesIn(period int64) []plan.Tokens {
-	if h.isSender {
-		return plan.SentIn(period, h.id)
-	}
-	return []plan.Tokens{plan.LinksIn(period, h.id, h.key)}
 }
 
 // inPages renews the keys of all holders in a scope. If they take several pages, it leaves a note that spares other
@@ -144,21 +128,20 @@ func (r *KeyRenewal) renew(ctx context.Context, holders []holder) error {
 	}
 	for _, period := range r.periods {
 		var reads []engine.Statement
-		var readers []holder
 		for _, h := range holders {
-			for _, in := range h.rangesIn(period) {
-				reads, readers = append(reads, firstTokens(in, maxLinks)), append(readers, h)
-			}
+			reads = append(reads, firstTokens(plan.LinksIn(period, h.id, h.key), maxLinks))
 		}
 		results, err := r.db.Query(ctx, reads)
 		if err != nil {
 			return err
 		}
 		rows := plan.Rows{Text: plan.RenewTokens}
-		for i, h := range readers {
-			rows.Args = append(rows.Args, r.rowsFor(h, query.RowsOf(results[i]))...)
+		for i, h := range holders {
+			for _, link := range h.heldAmong(query.RowsOf(results[i])) {
+				rows.Args = append(rows.Args, r.renewal.Rows(link)...)
+			}
 			// The tokens of one key must be stored together, so a transaction ends only between holders.
-			if isLast := i == len(readers)-1; rows.Len() >= maxSweep || isLast && rows.Len() > 0 {
+			if isLast := i == len(holders)-1; rows.Len() >= maxSweep || isLast && rows.Len() > 0 {
 				if _, err := r.db.Exec(ctx, rows.Emit(nil, new(r.db.Engine.Traits()))); err != nil {
 					return err
 				}
@@ -167,20 +150,6 @@ func (r *KeyRenewal) renew(ctx context.Context, holders []holder) error {
 		}
 	}
 	return nil
-}
-
-// rowsFor returns the rows of [plan.RenewTokens] for what was found in one of a holder's ranges.
-func (r *KeyRenewal) rowsFor(h holder, found []query.Row) (rows []engine.Value) {
-	if h.isSender {
-		for _, token := range found {
-			rows = append(rows, r.renewal.RowsOfSent(token.Text(0))...)
-		}
-		return rows
-	}
-	for _, link := range h.heldAmong(found) {
-		rows = append(rows, r.renewal.Rows(link)...)
-	}
-	return rows
 }
 
 // heldAmong returns the links of the holder's keys.

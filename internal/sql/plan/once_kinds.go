@@ -26,6 +26,18 @@ const (
 	kindDigestLength      = 16
 )
 
+// DigestOfKey returns what stands for a key in its tokens.
+func DigestOfKey(scope, key string) string {
+	sum := sha256.Sum256([]byte(scope + "/" + key))
+	// A binary key may begin with a zero byte. Release 0.13 has stored such keys with this other beginning.
+	if rest, found := strings.CutPrefix(key, "\x00"); found {
+		head, _, _ := strings.Cut(rest, "\x00")
+		ofHead := sha256.Sum256([]byte(head))
+		copy(sum[:6], ofHead[:])
+	}
+	return hex.EncodeToString(sum[:16])
+}
+
 // KeyOfSend returns the argument of [OnceTokens] for the deduplication key of an event that is sent to a given id.
 func KeyOfSend(definition, id, key string) string {
 	return DigestOfKey(fmt.Sprintf("%q/%q", definition, id), key)

@@ -7,7 +7,6 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/actor"
-	"github.com/quorate/quorate/actor/fleet/internal/effects"
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/actor/fleet/internal/rules/fault"
 	"github.com/quorate/quorate/actor/fleet/internal/rules/lifecycle"
@@ -50,18 +49,6 @@ func (ex *Executor) recordFinishedJob(x *store.Execution, start *store.InboxEntr
 	// JSON object, and setting the mark first saves copying the record.
 	record.MarkReusable(x)
 	record.KeepJob(x, end, maxBytes)
-}
-
-// recordJobOfStep is [Executor.recordFinishedJob] for the step that has handled start. A job that has failed also keeps
-// what it has sent, so that its retry does not send that again.
-func (ex *Executor) recordJobOfStep(s *effects.Step, start *store.InboxEntry) {
-	x := s.Commit.Execution
-	if ex.isJobStart(start) && x.Status == store.StatusFailed {
-		var err error
-		start, err = ex.task.WithSendLog(start)
-		s.Check(fault.Unreachable(err))
-	}
-	ex.recordFinishedJob(x, start)
 }
 
 // recordJobAttempt remembers and counts the call of e's handler, if that was a job's function. It ignores calls of

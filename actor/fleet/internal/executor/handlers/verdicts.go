@@ -124,7 +124,7 @@ func (ex *Executor) PerformStep(s *effects.Step, e *store.InboxEntry, isFirstEve
 		record.EndSuspension(x) // The event that halted the execution has now succeeded.
 	}
 	if x.Status.Finished() {
-		ex.recordJobOfStep(s, e)
+		ex.recordFinishedJob(x, e)
 		ex.cancelSuccessors(s, e)
 		s.Ended() // This tells the parent and the callers, and cancels the children of a cancelled execution.
 		ex.wakeForParkedStart(s)

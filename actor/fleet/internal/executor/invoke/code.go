@@ -1,10 +1,8 @@
 package invoke
 
 import (
-	"cmp"
 	"context"
 	"sync"
-	"sync/atomic"
 
 	"github.com/quorate/quorate/actor/fleet/internal/effects"
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
@@ -29,10 +27,8 @@ type Code struct {
 
 	stepName, key string // the name of a workflow's step, if it is one, and the idempotency key
 	attempt       int
-	streamToken   attemptToken             // identifies this attempt in the entries that it emits
-	requestLog    requestlog.Log           // the effects that the attempt has requested, for its checkpoints
-	sendKeys      atomic.Pointer[sendKeys] // nil until the code sends outside its commit
-	isInside      atomic.Bool              // the code itself is running, and not only its middleware
+	streamToken   attemptToken   // identifies this attempt in the entries that it emits
+	requestLog    requestlog.Log // the effects that the attempt has requested, for its checkpoints
 
 	// The cursors of a workflow's step are created when it first uses one.
 	cursorsOnce sync.Once
@@ -130,19 +126,7 @@ func (c *Code) run(middleware []Middleware, do Func) error {
 	// The request log records each effect that the code requests, so that checkpoints can store it and CompleteCommit
 	// can merge it.
 	s.RequestLog = &c.requestLog
-	hasFailed := true // It stays so after a panic.
-	defer func() {
-		if hasFailed {
-			c.logSends()
-		}
-	}()
-	err := c.callAndDetach(middleware, do)
-	if err != nil && fault.IsAgain(err) {
-		hasFailed = false
-		return cmp.Or(c.countSnooze(), err)
-	}
-	hasFailed = err != nil || s.Err != nil
-	if err != nil {
+	if err := c.callAndDetach(middleware, do); err != nil {
 		return err
 	}
 	merged := s.CompleteCommit()
@@ -159,7 +143,7 @@ func (c *Code) callAndDetach(middleware []Middleware, do Func) error {
 		c.step = nil
 	}()
 	if len(middleware) == 0 {
-		return c.callInside(c, do)
+		return do(c, c.step)
 	}
 	return c.callMiddleware(c, middleware, do)
 }

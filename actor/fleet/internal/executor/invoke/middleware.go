@@ -103,7 +103,7 @@ func (c *Code) callInnermost(ctx context.Context, do Func) error {
 			return err
 		}
 	}
-	if err := c.callInside(ctx, do); err != nil {
+	if err := do(ctx, c.step); err != nil {
 		return err
 	}
 	c.mu.Lock()

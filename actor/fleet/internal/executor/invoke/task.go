@@ -83,7 +83,6 @@ type Task struct {
 	call         atomic.Pointer[Call] // the running call, or nil
 	cancelled    atomic.Bool
 	isWriting    atomic.Bool                        // true while Persist runs
-	hasSendLog   atomic.Bool                        // a handler of the task has stored a sendLog
 	emitter      atomic.Pointer[emitter]            // the emitter of the last call that has written to the stream
 	stopRetrying atomic.Pointer[context.CancelFunc] // stops Persist from retrying its latest write
 }

@@ -8,6 +8,6 @@ const SavedRequestsPrefix = OwnPrefix + "kept/"
 // leaves that entry in place until the step succeeds.
 const SavedRequestsCursor = SavedRequestsPrefix + "all"
 
-// SendsCursor names the cursor that records what the earlier attempts of a handler or a workflow step have sent outside
-// their commit.
+// SendsCursor names the cursor in which release 0.13 recorded what a failed attempt had sent. It is hidden from the
+// application, and is removed with the other cursors of its event or step.
 const SendsCursor = OwnPrefix + "sends"

@@ -2,7 +2,6 @@ package record
 
 import (
 	"cmp"
-	"encoding/json"
 	"strconv"
 	"strings"
 	"time"
@@ -20,7 +19,7 @@ const (
 	jobKey            = inboxrow.JobRecord // in History: a [Job]
 	mendsMeta         = "quorate_mends"    // in the Meta of a start: how often its job was mended after it had ended as failed
 	errorsMeta        = "quorate_errors"   // in the Meta of a start: the errors that its job had before it was mended
-	sendsMeta         = "quorate_sends"    // in the Meta of a start: the value of [SendsCursor] when its job ended as failed
+	sendsMeta         = "quorate_sends"    // in the Meta of a start: the value of [SendsCursor], if release 0.13 ended its job as failed
 	parentNotifiedKey = "quorate_told_of"  // in History: the parent was notified of an earlier end of this job
 )
 
@@ -169,8 +168,10 @@ func (end JobEnd) addTo(history store.Object, withInput, toMend bool) string {
 		text = jsontext.AppendQuoted(text, start.ID)
 	}
 	if toMend {
+		meta := start.Meta
+		meta.Delete(sendsMeta)
 		text = append(text, `,"meta":`...)
-		text = append(text, start.Meta.Raw()...)
+		text = append(text, meta.Raw()...)
 	} else if meta := metaForRerun(start.Meta); withInput && meta != (store.Object{}) {
 		text = append(text, `,"meta":`...)
 		text = append(text, meta.Raw()...)
@@ -211,14 +212,6 @@ func (j Job) StartAgain() (store.Event, bool) {
 // ErrorsBeforeMend returns the errors that [Job.StartAgain] has put into an event, in the format of an inbox row's
 // earlier errors.
 func ErrorsBeforeMend(start *store.Event) string { return get[string](start.Meta, errorsMeta) }
-
-// SetSends puts the value of [SendsCursor] into the start of a job that ends as failed.
-func SetSends(start *store.Event, cursor string) error {
-	return start.Meta.Set(sendsMeta, json.RawMessage(cursor))
-}
-
-// SendsIn returns the cursor that [SetSends] has stored in a start, or "".
-func SendsIn(start *store.Event) string { return string(get[json.RawMessage](start.Meta, sendsMeta)) }
 
 // MendsOf returns how often the job of a start was mended with [Job.StartAgain].
 func MendsOf(start *store.Event) int64 { return get[int64](start.Meta, mendsMeta) }

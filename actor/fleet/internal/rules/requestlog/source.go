@@ -107,14 +107,6 @@ func (l *Log) Emit(in *Memo) Source {
 	return s
 }
 
-// Stretch returns the [Source.Suffix] of the work that the calling goroutine is doing.
-func (l *Log) Stretch(in *Memo) string {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	s, _ := l.source(in)
-	return s.Suffix
-}
-
 // source returns the source and the position of the calling goroutine. The position may be nil.
 func (l *Log) source(in *Memo) (s Source, p *position) {
 	if l.tracking == nil {

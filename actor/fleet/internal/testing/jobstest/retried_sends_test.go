@@ -2,6 +2,7 @@ package jobstest
 
 import (
 	"context"
+	"encoding/json"
 	"errors"
 	"strings"
 	"sync/atomic"
@@ -12,6 +13,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/fleettest"
 	"github.com/quorate/quorate/actor/fleet/flow"
 	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
+	"github.com/quorate/quorate/store"
 )
 
 var calmFleets = harness.Engines{Calm: true}.Fleets
@@ -64,32 +66,30 @@ func defineEachKind(f *fleettest.Fleet, do func(context.Context) error) []string
 	return []string{"job", "handler", "workflow"}
 }
 
-func TestRetryDoesNotRepeatSends(t *testing.T) {
-	down, again := harness.ErrOutage, fleet.Again(time.Second)
+func TestOnlyPlainSendsTakeEffectInEachAttempt(t *testing.T) {
 	calmFleets(t, func(t *testing.T, f *fleettest.Fleet) {
 		mail := newPostman(f)
-		enqueue := func(ctx context.Context) error { return mail.enqueue(ctx) }
-		send := func(ctx context.Context) error {
-			_, err := mail.Send(ctx, "mail/1", "hello").Await(ctx)
+		send := func(ctx context.Context, opts ...fleet.SendOption) error {
+			_, err := mail.Send(ctx, "mail/1", "hello", opts...).Await(ctx)
 			return err
 		}
-		twice := func(ctx context.Context) error { return errors.Join(enqueue(ctx), enqueue(ctx), send(ctx), send(ctx)) }
+		once := func(ctx context.Context) fleet.SendOption { return fleet.Once(fleet.Current(ctx).Key) }
 		var attempt atomic.Pointer[func(context.Context) error]
 		kinds := defineEachKind(f, func(ctx context.Context) error { return (*attempt.Load())(ctx) })
 		for _, c := range []struct {
-			name     string
-			do       func(context.Context) error
-			outcomes []error
-			want     int64
+			name string
+			do   func(context.Context) error
+			want int64
 		}{
-			{"Enqueue", enqueue, []error{down, down, down}, 1},
-			{"Send", send, []error{down, down}, 1},
-			{"equal calls", twice, []error{down}, 4},
-			{"Again", enqueue, []error{again, again}, 3},
-			{"failures around Again", enqueue, []error{down, again, down, again, down}, 3},
+			{"Enqueue", func(ctx context.Context) error { return mail.enqueue(ctx) }, 3},
+			{"Send", func(ctx context.Context) error { return send(ctx) }, 3},
+			{"Enqueue with Once", func(ctx context.Context) error { return mail.enqueue(ctx, once(ctx)) }, 1},
+			{"Send with Once", func(ctx context.Context) error { return send(ctx, once(ctx)) }, 1},
+			{"EnqueueTo", func(ctx context.Context) error { return errorOf(fleet.EnqueueTo(ctx, mail.Method, "hello")) }, 1},
+			{"SendTo", func(ctx context.Context) error { return fleet.SendTo(ctx, mail.Method, "mail/1", "hello") }, 1},
 		} {
 			for _, kind := range kinds {
-				outcome := inTurn(c.outcomes...)
+				outcome := inTurn(harness.ErrOutage, harness.ErrOutage)
 				attempt.Store(new(func(ctx context.Context) error { return errors.Join(c.do(ctx), outcome()) }))
 				f.Send(kind, kind+" "+c.name, fleet.Start, nil)
 				f.Advance(5 * time.Second)
@@ -99,60 +99,55 @@ func TestRetryDoesNotRepeatSends(t *testing.T) {
 	})
 }
 
-func TestSendsOfOtherWorkAreNoRepeats(t *testing.T) {
+// The job keeps its position itself, so the equal sends of its retry are for other rows.
+func TestRetryThatResumesLosesNoSend(t *testing.T) {
 	calmFleets(t, func(t *testing.T, f *fleettest.Fleet) {
 		mail := newPostman(f)
-		job := harness.PlainJob(f.Fleet, "job", func(ctx context.Context, _ none) error {
-			return errors.Join(mail.enqueue(ctx), fleet.Permanent(harness.ErrOutage))
-		})
-		fleet.OnJobFailure(job, func(ctx context.Context, _ none, _ fleet.Failure) error { return mail.enqueue(ctx) })
-		for range 2 {
-			f.Send("job", "1", fleet.Start, nil)
-			f.Advance(time.Second)
-		}
-		mail.want(t, 4, "two jobs and their failure handlers")
-		_, err := f.RetryJobs(t.Context(), fleet.JobQuery{ID: "1"})
-		must(t, err)
-		f.Advance(time.Second)
-		mail.want(t, 0, "after a retry")
-	})
-}
-
-// A retry skips the work that its checkpoints cover, so its first send is not the first one of the attempt before.
-func TestSendsBehindCheckpointsAreNoRepeats(t *testing.T) {
-	calmFleets(t, func(t *testing.T, f *fleettest.Fleet) {
-		mail := newPostman(f)
-		outcome := inTurn(nil, nil, harness.ErrOutage)
-		harness.PlainJob(f.Fleet, "pages", func(ctx context.Context, _ none) error {
-			_, err := fleet.Memo(ctx, "first", func(ctx context.Context, _ string) (none, error) { return none{}, mail.enqueue(ctx) })
-			if err != nil {
-				return err
-			}
-			page, _, err := fleet.Recall[int](ctx, "page")
-			for ; err == nil && page < 5; page++ {
-				if err = errors.Join(mail.enqueue(ctx), outcome()); err == nil {
-					err = fleet.Progress(ctx, "page", page+1)
+		var row atomic.Int64
+		outcome := inTurn(nil, nil, nil, nil, harness.ErrOutage)
+		harness.PlainJob(f.Fleet, "meter", func(ctx context.Context, _ none) error {
+			for ; row.Load() < 10; row.Add(1) {
+				if err := outcome(); err != nil {
+					return err
+				}
+				if err := mail.enqueue(ctx); err != nil {
+					return err
 				}
 			}
-			return err
+			return nil
 		})
-		f.Send("pages", "1", fleet.Start, nil)
-		f.Advance(time.Second)
-		mail.want(t, 6, "a Memo and five pages")
+		f.Send("meter", "1", fleet.Start, nil)
+		f.Advance(5 * time.Second)
+		mail.want(t, 10, "ten rows")
 	})
 }
 
-func TestMiddlewareSendsInEachAttempt(t *testing.T) {
-	fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {
-		mail := newPostman(f)
-		report := func(ctx context.Context, next func(context.Context) error) error {
-			return errors.Join(mail.enqueue(ctx), next(ctx), mail.enqueue(ctx))
+// Release 0.13 stored what a failed attempt had sent: as a checkpoint, and in the start of a job that ended as failed.
+func TestStoredSendLogsAreIgnoredAndRemoved(t *testing.T) {
+	const log = `{"revision":1,"snoozes":1,"sent":{"0f/1":"mail/1"}}`
+	calmFleets(t, func(t *testing.T, f *fleettest.Fleet) {
+		ctx, mail, st := t.Context(), newPostman(f), f.Store()
+		outcome := inTurn(fleet.Permanent(harness.ErrOutage))
+		harness.PlainJob(f.Fleet, "job", func(ctx context.Context, _ none) error {
+			return errors.Join(fleet.Progress(ctx, "page", 1), mail.enqueue(ctx), outcome())
+		}, fleet.WithoutParking())
+		start, err := store.NewEvent(fleet.Start, nil)
+		must(t, errors.Join(err, start.Meta.Set("quorate_sends", json.RawMessage(log))))
+		must(t, errorOf(st.Send(ctx, store.Send{DefinitionID: "job", ExecutionID: "1", Event: start, At: time.Now().Add(time.Minute)}).Await(ctx)))
+		waiting, err := st.Inbox(ctx, store.InboxQuery{}).Await(ctx)
+		must(t, err)
+		must(t, errorOf(st.SaveCheckpoint(ctx, waiting[0], store.Checkpoint{Name: "fleet:sends", Revision: 1, Value: log})))
+
+		f.Advance(2 * time.Minute)
+		if x := f.Execution("1"); x.Status != store.StatusFailed || strings.Contains(x.History.Raw(), "quorate_sends") {
+			t.Errorf("the job is %s, with the history %s", x.Status, x.History.Raw())
 		}
-		outcome := inTurn(harness.ErrOutage)
-		harness.PlainJob(f.Fleet, "job", func(context.Context, none) error { return outcome() }, fleet.WithMiddleware(report))
-		f.Send("job", "1", fleet.Start, nil)
-		f.Advance(time.Second)
-		mail.want(t, 4, "two attempts")
+		must(t, errorOf(f.RetryJobs(ctx, fleet.JobQuery{ID: "1"})))
+		f.Advance(time.Minute)
+		mail.want(t, 2, "two attempts")
+		if n := harness.Count(t, f.Fleet, "quorate_checkpoints"); n != 0 {
+			t.Errorf("%d checkpoints are left", n)
+		}
 	})
 }
 

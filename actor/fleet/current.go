@@ -106,7 +106,8 @@ func (a *address) sendTo(ctx context.Context, id string, in any, opts []SendOpti
 
 func (a *address) newSending(ctx context.Context, id string, in any, opts []SendOption) (sending, error) {
 	s, err := a.prepare(ctx, id, in, opts)
-	return s, cmp.Or(err, s.checkGivenID())
+	err = cmp.Or(err, s.useGivenID(ctx))
+	return s, err
 }
 
 func (a *address) prepare(ctx context.Context, id string, in any, opts []SendOption) (sending, error) {

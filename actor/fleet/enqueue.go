@@ -34,7 +34,7 @@ type Receipt = store.Receipt
 //
 // # With Once
 //
-// A [Once] key is scoped to the definition and the prefix of Under, and is separate from the keys of Send. If several callers
+// A [Once] key is scoped to the definition and the tenant, and is separate from the keys of Send. If several callers
 // in any processes use the same key, only one of them enqueues. The others get the first job's id with Duplicate set,
 // regardless of their input and of that job's state.
 //
@@ -108,7 +108,7 @@ func (a *address) enqueueStatements(ctx context.Context, in any, opts []SendOpti
 
 // EnqueueTo enqueues from inside a job, a handler or a workflow step. As with [Exec], the request is added to the
 // commit of the work that ctx belongs to, so the receipt is valid only if the current attempt succeeds. The new
-// id inherits the tenant of the current work: see [Under].
+// job inherits the tenant of the current work: see [Under].
 //
 // Without [For], EnqueueTo generates a different id in each attempt. With For, duplicates are dropped later, when
 // the calling job commits, so the receipt's Duplicate field is always false. If the request duplicates a finished
@@ -120,8 +120,10 @@ func EnqueueTo[In, Out any](ctx context.Context, m *Method[In, Out], in In, opts
 }
 
 func (a *address) enqueueTo(ctx context.Context, in any, opts []SendOption) (Receipt, error) {
-	if call := invoke.CallOf(ctx); call != nil && call.Prefix != "" {
-		opts = append([]SendOption{Under(call.Prefix)}, opts...)
+	// Work that release 0.13 has stored passes its tenant on only here.
+	if call := invoke.CallOf(ctx); call != nil && call.Tenant.Prefix != "" {
+		inherit := func(s *sending) { s.tenant = record.Tenant{Prefix: call.Tenant.Prefix, Origin: record.Inherited} }
+		opts = append([]SendOption{inherit}, opts...)
 	}
 	s, err := a.newEnqueuing(ctx, in, opts)
 	if err == nil && s.subject != "" {
@@ -146,14 +148,7 @@ func (a *address) newEnqueuing(ctx context.Context, in any, opts []SendOption) (
 	case record.IsUnique(&s.Event):
 		return s, &store.InvalidError{Field: "Unique", Reason: "merges the sends to one id, and Enqueue makes a new id each time; add For, or use Once"}
 	}
-	if s.prefix != "" {
-		s.ExecutionID = s.prefix + s.ExecutionID
-		record.SetPrefix(&s.Event, s.prefix)
-		a.Fleet.warnOfOpenPrefix(&s)
-	} else if call := invoke.CallOf(ctx); call != nil && s.subject == "" {
-		_, id := call.Execution()
-		s.ExecutionID = record.PrefixOfGenerated(id, call.Prefix) + s.ExecutionID
-	}
+	a.Fleet.addPrefix(ctx, &s)
 	if s.subject != "" {
 		a.Fleet.markIfSuccessor(ctx, &s)
 		err = a.Fleet.claimSubject(ctx, &s)

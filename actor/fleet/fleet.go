@@ -161,8 +161,8 @@ type sending struct {
 	store.Send
 	once string
 	try  bool
-	// prefix is that of Under, or "".
-	prefix string
+	// tenant is that of Under, and zero without that option.
+	tenant record.Tenant
 	// subject is that of For, or "".
 	subject string
 	// invalid is why an option is refused, or nil.
@@ -177,7 +177,7 @@ func At(t time.Time) SendOption { return func(s *sending) { s.At = record.DueAt(
 // the same key stores nothing and is not an error, even if the first job has already finished. To deduplicate
 // only while a job is unfinished, use [For] instead.
 //
-// With [Method.Enqueue], the key is scoped to the definition and the prefix of [Under]. With Send and Call,
+// With [Method.Enqueue], the key is scoped to the definition and the tenant (see [Under]). With Send and Call,
 // it is scoped to the execution's id and the event's kind, so "paid" and "refunded" can both have the payment's
 // number. Only the key is compared, so the payload of a repeated request is ignored. An empty key disables
 // deduplication, so you can pass an optional header unchecked.
@@ -265,7 +265,8 @@ func (f *Fleet) send(ctx context.Context, s *sending, err error) *actor.DoneFutu
 // newSending returns an event for an id that the caller has given.
 func (f *Fleet) newSending(ctx context.Context, definition, id, kind string, data any, opts []SendOption) (sending, error) {
 	s, err := f.prepare(ctx, definition, id, kind, data, opts)
-	return s, cmp.Or(err, s.checkGivenID())
+	err = cmp.Or(err, s.useGivenID(ctx))
+	return s, err
 }
 
 // prepare makes an event, and applies its options.

@@ -13,7 +13,7 @@ import (
 // For names the subject of a job or a run, such as an order number, and allows only one job or run per subject at a time.
 // It works with [Method.Enqueue], [Method.EnqueueTx], [Method.EnqueueStatements] and [EnqueueTo].
 //
-// For derives the id from the prefix of [Under], the definition and the subject: see [Method.IDFor]. While other
+// For derives the id from the prefix of the tenant (see [Under]), the definition and the subject: see [Method.IDFor]. While other
 // work holds that id, nothing is enqueued and the receipt has Duplicate set. The existing job or run keeps its input
 // and due time.
 //
@@ -57,7 +57,7 @@ func For(subject string) SendOption {
 }
 
 // IDFor returns the id of the job or run that is enqueued with [For], such as "acme/sync:17". Use it to read the status
-// of that work, to cancel it, or to send it messages. prefix is the one given to [Under], or "". IDFor does not access
+// of that work, to cancel it, or to send it messages. prefix is that of the tenant, or "". IDFor does not access
 // the database.
 //
 // The characters / and % in a subject are percent-encoded. The id contains a hash of the subject instead if the

@@ -1,7 +1,10 @@
 package fleet
 
 import (
+	"context"
+
 	"github.com/quorate/quorate/actor/fleet/internal/erasure"
+	"github.com/quorate/quorate/actor/fleet/internal/executor/invoke"
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/internal/base/names"
 	"github.com/quorate/quorate/store"
@@ -14,24 +17,28 @@ import (
 //
 // [Once] keys and [For] subjects are scoped to the prefix, so two tenants can use the same ones.
 //
-// The ids that are generated for a job, handler or workflow step inherit its prefix, at any depth. That covers all forms
-// of Enqueue, [EnqueueTo] and spawned children. To override the prefix, pass another Under. A child with an explicit id
-// keeps that id, but still passes the prefix on. Work that was not enqueued with Under passes on its own id up to the last
-// slash among the first 256 bytes, so the handler of "acme/17" enqueues under "acme/".
+// The tenant passes to all that its work starts, at any depth, as if each call had the same Under. That covers all forms of
+// Enqueue, [EnqueueTo] and children. Work at an id that you choose keeps that id. It has the tenant if it is a child, or if
+// the id begins with the prefix. Pass another Under to replace the tenant, or Under("") for work that belongs to none.
 //
-// An inherited prefix does not change the scope of a Once key, or an id from For. The exception is EnqueueTo with For, which
-// uses a prefix that was given with Under.
+// Work without a tenant passes on its own id up to the last slash among the first 256 bytes, but only to generated ids.
+// So the handler of "acme/17" enqueues under "acme/", while its Once keys and subjects have no prefix.
 //
-// Under works with all forms of Enqueue. The error matches [store.ErrInvalid] in these cases:
+// Work that release 0.13 has stored, and its children, scope only the subjects of EnqueueTo to their tenant.
 //
-//   - The caller supplies the id, as with [Method.Send]. Use Enqueue with For instead.
-//   - The prefix is empty or is not valid text.
+// The error matches [store.ErrInvalid] in these cases:
+//
+//   - The prefix is not empty, and the caller supplies the id, as with [Method.Send]. Use Enqueue with For instead.
+//   - The prefix is not valid text.
 //   - The prefix is so long that the id would exceed the maximum length (see [store.Limits]). A generated id needs 32
 //     more bytes.
 //   - The prefix is "periodic/", which is reserved for [Periodic].
 func Under(prefix string) SendOption {
 	return func(s *sending) {
-		s.prefix = prefix
+		s.tenant = record.Tenant{Prefix: prefix, Origin: record.Named}
+		if prefix == "" {
+			return
+		}
 		if err := (erasure.Target{Text: prefix, Prefix: true}).Check(); err != nil {
 			s.invalid = err
 		}
@@ -41,13 +48,35 @@ func Under(prefix string) SendOption {
 	}
 }
 
-// checkGivenID refuses the options that do not go with an id of the caller's.
-func (s *sending) checkGivenID() error {
-	if s.prefix != "" {
+// hasUnder reports whether an option has set the tenant, even to none.
+func (s *sending) hasUnder() bool { return s.tenant != record.Tenant{} }
+
+// addPrefix begins the id that Enqueue has made with the prefix that was given, or with the one that ctx passes on.
+func (f *Fleet) addPrefix(ctx context.Context, s *sending) {
+	if call := invoke.CallOf(ctx); call != nil && !s.hasUnder() {
+		s.tenant = call.Tenant.ForNewID()
+		if s.tenant.Prefix == "" && s.subject == "" {
+			_, id := call.Execution()
+			s.ExecutionID = record.PrefixOfGenerated(id, call.Tenant.Prefix) + s.ExecutionID
+		}
+	}
+	if s.tenant.Prefix != "" {
+		s.ExecutionID = s.tenant.Prefix + s.ExecutionID
+		record.SetTenant(&s.Event, s.tenant)
+		f.warnOfOpenPrefix(s)
+	}
+}
+
+// useGivenID refuses the options that do not go with an id of the caller's, and passes on the tenant of ctx.
+func (s *sending) useGivenID(ctx context.Context) error {
+	if s.tenant.Prefix != "" {
 		return &store.InvalidError{Field: "Under", Reason: "is for Enqueue, which makes the id; begin your own id with the prefix instead, or use Enqueue with For"}
 	}
 	if s.subject != "" {
 		return &store.InvalidError{Field: "For", Reason: "is for Enqueue, which derives the id from the subject; use Enqueue, or leave it out and get the id from IDFor"}
+	}
+	if call := invoke.CallOf(ctx); call != nil && !s.hasUnder() {
+		record.SetTenant(&s.Event, call.Tenant.ForChosenID(s.ExecutionID))
 	}
 	return nil
 }
@@ -55,7 +84,7 @@ func (s *sending) checkGivenID() error {
 // warnOfOpenPrefix reports a prefix that runs into the digits behind it. The jobs of "customer/7" would pass for those of
 // "customer/70".
 func (f *Fleet) warnOfOpenPrefix(s *sending) {
-	if !names.EndsWithSeparator(s.prefix) {
+	if !names.EndsWithSeparator(s.tenant.Prefix) {
 		f.process.WarnOfMistake(s.DefinitionID, s.ExecutionID,
 			"fleet: the prefix of Under has no final separator, so limits and erasures may mix up tenants; end it with a separator such as /")
 	}

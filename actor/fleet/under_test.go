@@ -82,7 +82,7 @@ func TestUnderRefusesGivenIDsAndBadPrefixes(t *testing.T) {
 	fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {
 		ctx := t.Context()
 		mail := fleet.Job(f.Fleet, "mail", returnOwnID)
-		for _, prefix := range []string{"", "a\x00/", "\xff/", strings.Repeat("a/", 650), "periodic/"} {
+		for _, prefix := range []string{"a\x00/", "\xff/", strings.Repeat("a/", 650), "periodic/"} {
 			_, err := mail.Enqueue(ctx, "", fleet.Under(prefix)).Await(ctx)
 			testkit.WantErr(t, err, store.ErrInvalid)
 		}

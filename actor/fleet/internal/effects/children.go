@@ -35,7 +35,7 @@ func (s *Step) childID(start *store.Event) string {
 func (s *Step) startChild(definition, id string, p record.Parent, e store.Event) {
 	s.Check(record.NameParent(&e, p))
 	s.Check(record.SetSendersParent(&e, s.chosenBy()))
-	record.SetPrefix(&e, record.PrefixOf(s.Commit.Execution))
+	record.SetTenant(&e, record.TenantOf(s.Commit.Execution))
 	start := store.Send{DefinitionID: definition, ExecutionID: id, Event: e}
 	s.addChild(start, p)
 	s.logRequest(requestlog.Request{Kind: requestlog.Child, Event: requestlog.EventOf(start), Chosen: p.Token != ""})

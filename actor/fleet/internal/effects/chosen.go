@@ -94,6 +94,7 @@ func (s *Step) Call(definition, id, kind string, data any) (callID string) {
 	if err != nil {
 		return ""
 	}
+	s.passTenant(&e, id)
 	s.Check(record.AskForReplyTo(&e, record.CallingRun{Definition: s.Commit.Execution.DefinitionID, ID: s.ID}))
 	s.Commit.Sends = append(s.Commit.Sends, store.Send{DefinitionID: definition, ExecutionID: id, Event: e})
 	return record.CallID(&e)

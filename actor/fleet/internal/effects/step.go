@@ -94,7 +94,15 @@ func (s *Step) send(at time.Time, name, definition, id, kind string, data any) {
 	if definition == "" || id == "" {
 		s.Check(fault.Permanent(fmt.Errorf("an event of the kind %q is sent to nobody: its definition is %q, its id %q", kind, definition, id)))
 	}
+	s.passTenant(&e, id)
 	s.addSend(store.Send{DefinitionID: definition, ExecutionID: id, Event: e, At: at, Name: name})
+}
+
+// passTenant passes the execution's tenant to the work that e starts at a chosen id.
+func (s *Step) passTenant(e *store.Event, id string) {
+	if x := s.Commit.Execution; x != nil && e.Kind == record.StartKind {
+		record.SetTenant(e, record.TenantOf(x).ForChosenID(id))
+	}
 }
 
 // addSend adds a send to the commit. A send with a name is a timer, and replaces the previous timer of that name.

@@ -1,12 +1,16 @@
 package erasure
 
 import (
+	"cmp"
 	"context"
 	"errors"
+	"strings"
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet/internal/executor/invoke"
+	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/actor/fleet/internal/rules/fault"
+	"github.com/quorate/quorate/internal/base/ids"
 	"github.com/quorate/quorate/internal/base/retry"
 	"github.com/quorate/quorate/store"
 )
@@ -41,6 +45,33 @@ func callerFrom(ctx context.Context) *caller {
 	c := &caller{Call: call}
 	c.definition, c.id = call.Execution()
 	return c
+}
+
+var errInherited = &store.InvalidError{
+	Field:  "prefix",
+	Reason: `was inherited by the calling work, which would be erased before it has finished; enqueue that work with Under(""), or name the prefix with Under if it should erase itself`,
+}
+
+// checkCaller refuses to erase the running work of ctx by a prefix that its program has not named for it.
+func (t Target) checkCaller(ctx context.Context) error {
+	if t.Prefix && invoke.InHandler(ctx) && strings.HasPrefix(inheritedPrefix(invoke.CallOf(ctx)), t.Text) {
+		return fault.Permanent(errInherited)
+	}
+	return nil
+}
+
+// inheritedPrefix returns the prefix that a call's execution has inherited, or "". A child is erased with its parent, so the
+// parent decides for it.
+func inheritedPrefix(call *invoke.Call) string {
+	switch {
+	case call.Tenant.Origin == record.Inherited:
+		return call.Tenant.Prefix
+	case call.Tenant.Prefix != "":
+		return ""
+	}
+	_, id := call.Execution()
+	prefix, _ := ids.Cut(cmp.Or(call.ParentID, id))
+	return prefix
 }
 
 // spareIfCandidate postpones the caller's removal if the scan has found the caller. A direct call, whose event is not

@@ -106,7 +106,7 @@ type Erasure struct {
 
 // Audited is Run with an entry in the audit log.
 func (e *Erasure) Audited(ctx context.Context, db cleanup.DB) (cleanup.Removed, error) {
-	if err := e.Target.Check(); err != nil {
+	if err := cmp.Or(e.Target.Check(), e.Target.checkCaller(ctx)); err != nil {
 		return cleanup.Removed{}, err
 	}
 	n, err := e.Run(ctx, db)

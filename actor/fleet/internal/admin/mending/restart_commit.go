@@ -26,7 +26,7 @@ func (m Mender) commitRestart(ctx context.Context, s *Subject) error {
 		return err
 	}
 	step := effects.New(ctx, m.Store.Sync(), record.Requeued(s.x))
-	record.KeepPrefix(step.Commit.Execution, record.PrefixOf(s.x))
+	record.KeepTenant(step.Commit.Execution, record.TenantOf(s.x))
 	record.SetValues(&step.Event, record.CarriedBy(s.x).Values)
 	step.Priority = record.CarriedBy(s.x).Priority
 	step.SendAt(time.Time{}, s.DefinitionID, s.ID, record.StartKind, input)

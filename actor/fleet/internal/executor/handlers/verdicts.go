@@ -212,10 +212,11 @@ func (ex *Executor) StartCallWith(carried record.Carried, name string, h *Handle
 	x := s.Commit.Execution
 	c := ex.task.Start(name, h.Timeout, e, carried)
 	// Package invoke has no access to the execution. It needs the first two facts for the handler's stream, and the
-	// prefix is applied to the jobs that the handler enqueues.
+	// others for the work that the handler starts or erases.
 	c.IsNewExecution = !isStored(x)
 	c.ChosenBy = record.ChosenBy(x)
-	c.Prefix = record.PrefixOf(x)
+	c.Tenant = record.TenantOf(x)
+	c.ParentID = x.ParentID
 	span := ex.process.Observer.Span(c.Ctx)
 	// The events that s sends inherit the span of s.Event, so this makes the call their parent span.
 	if span.Parent != "" {

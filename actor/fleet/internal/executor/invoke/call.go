@@ -28,8 +28,9 @@ type Call struct {
 	IsNewExecution bool
 	// ChosenBy is the execution's parent if that parent has chosen the id: see [record.ChosenBy].
 	ChosenBy string
-	// Prefix is the prefix of the execution's tenant: see [record.PrefixOf].
-	Prefix string
+	// Tenant and ParentID are those of the execution.
+	Tenant   record.Tenant
+	ParentID string
 
 	task              *Task
 	cancel            context.CancelCauseFunc

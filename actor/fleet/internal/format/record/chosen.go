@@ -91,6 +91,7 @@ func WithoutParent(x *store.Execution) *store.Execution {
 	x.History.Delete(spawnValuesKey)
 	x.History.Delete(SendersParentKey)
 	x.History.Delete(prefixKey)
+	x.History.Delete(originKey)
 	x.History.Delete(parentNotifiedKey)
 	return x
 }
@@ -100,7 +101,7 @@ func RequeuedChild(x *store.Execution) *store.Execution {
 	next := Requeued(x)
 	parent, _ := ParentOf(x)
 	SetParent(next, parent)
-	KeepPrefix(next, PrefixOf(x))
+	KeepTenant(next, TenantOf(x))
 	SetSpawnValues(next, SpawnValues(x))
 	if sendersParent := get[string](x.History, SendersParentKey); sendersParent != "" {
 		_ = next.History.Set(SendersParentKey, sendersParent)

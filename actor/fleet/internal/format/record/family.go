@@ -30,7 +30,7 @@ func StartsChild(e *store.InboxEntry) bool {
 	return ok
 }
 
-// SetParentFromStart copies the prefix of e to x and, if e starts a child, also its parent and carried values. It does
+// SetParentFromStart copies the tenant of e to x and, if e starts a child, also its parent and carried values. It does
 // nothing if e is nil, if x already has a parent, or if e claims an id that x already uses.
 func SetParentFromStart(x *store.Execution, e *store.InboxEntry) {
 	if e == nil || x.ParentID != "" {
@@ -41,7 +41,7 @@ func SetParentFromStart(x *store.Execution, e *store.InboxEntry) {
 	if idTaken {
 		return
 	}
-	KeepPrefix(x, PrefixIn(&e.Event))
+	KeepTenant(x, tenantIn(e.Event.Meta))
 	if isChild {
 		SetParent(x, p)
 		copySendersParent(x, &e.Event)

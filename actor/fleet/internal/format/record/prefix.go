@@ -10,9 +10,64 @@ import (
 )
 
 // Work that was enqueued under a prefix stores it, since the prefix is also the scope of subjects and keys. Releases up
-// to 0.6 did not write the key.
+// to 0.6 did not write the prefix, and releases up to 0.13 did not write its origin.
 
-const prefixKey = inboxrow.PrefixKey
+const (
+	prefixKey = inboxrow.PrefixKey
+	originKey = "quorate_prefix_origin"
+)
+
+// Tenant is the prefix of fleet.Under, as a start and its execution store it. It is zero for work without one.
+type Tenant struct {
+	Prefix string
+	// Origin is empty if release 0.13 or earlier has stored the work. Its earlier attempts may have used keys and subjects
+	// outside the tenant, so its later ones must do the same.
+	Origin Origin
+}
+
+// Origin is how work came by its prefix.
+type Origin string
+
+// The values of Origin.
+const (
+	Named     Origin = "named" // by the program, with Under or in the id
+	Inherited Origin = "inherited"
+)
+
+// ForNewID returns the tenant of the work that t's work starts at an id which Quorate makes.
+func (t Tenant) ForNewID() Tenant {
+	if t.Origin == "" {
+		return Tenant{}
+	}
+	return Tenant{t.Prefix, Inherited}
+}
+
+// ForChosenID returns the tenant of the work that t's work starts at an id of the program's. An id outside the prefix may be
+// shared, or be another tenant's.
+func (t Tenant) ForChosenID(id string) Tenant {
+	if t.Origin == "" || !strings.HasPrefix(id, t.Prefix) {
+		return Tenant{}
+	}
+	return Tenant{t.Prefix, Named}
+}
+
+func (t Tenant) putInto(o *store.Object) {
+	if t.Prefix == "" {
+		return
+	}
+	_ = o.Set(prefixKey, t.Prefix) // its sender has checked the text
+	if t.Origin != "" {
+		_ = o.Set(originKey, t.Origin)
+	}
+}
+
+func tenantIn(o store.Object) Tenant {
+	prefix := get[string](o, prefixKey)
+	if prefix == "" {
+		return Tenant{}
+	}
+	return Tenant{prefix, get[Origin](o, originKey)}
+}
 
 // maxImpliedPrefix leaves room for the rest of an id.
 const maxImpliedPrefix = 256
@@ -30,10 +85,10 @@ func PrefixOfGenerated(id, stored string) string {
 	return head[:strings.LastIndexByte(head, '/')+1]
 }
 
-// SetPrefix gives a start a prefix, unless that is empty.
-func SetPrefix(start *store.Event, prefix string) {
-	if prefix != "" {
-		_ = start.Meta.Set(prefixKey, prefix) // its sender has checked the text
+// SetTenant gives an event a tenant, if it is a start.
+func SetTenant(e *store.Event, t Tenant) {
+	if e.Kind == StartKind {
+		t.putInto(&e.Meta)
 	}
 }
 
@@ -43,9 +98,12 @@ func PrefixIn(start *store.Event) string { return get[string](start.Meta, prefix
 // PrefixOf returns the prefix that an execution passes on, or "".
 func PrefixOf(x *store.Execution) string { return get[string](x.History, prefixKey) }
 
-// KeepPrefix gives an execution a prefix, unless that is empty.
-func KeepPrefix(x *store.Execution, prefix string) {
-	if prefix != "" {
-		_ = x.History.Set(prefixKey, prefix)
+// TenantOf returns the tenant of an execution.
+func TenantOf(x *store.Execution) Tenant { return tenantIn(x.History) }
+
+// KeepTenant gives an execution a tenant, unless it has one.
+func KeepTenant(x *store.Execution, t Tenant) {
+	if t.Prefix != "" && PrefixOf(x) == "" {
+		t.putInto(&x.History)
 	}
 }

@@ -9048,8 +9048,7 @@ SELECT q.seq AS seq,q.execution_id AS id,
     END
       THEN 1
     ELSE 0
-  END AS starts,
-  q.due AS due
+  END AS starts
 FROM quorate_inbox q CROSS JOIN generate_series(1,(SELECT 1)) no_sort
 WHERE q.seq<?1
 ORDER BY q.seq DESC

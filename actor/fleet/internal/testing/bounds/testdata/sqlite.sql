@@ -6844,8 +6844,7 @@ SELECT q.seq AS seq,q.execution_id AS id,
     END
       THEN 1
     ELSE 0
-  END AS starts,
-  q.due AS due
+  END AS starts
 FROM quorate_inbox q
 WHERE q.seq<?1
 ORDER BY q.seq DESC

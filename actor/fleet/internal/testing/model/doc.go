@@ -7,5 +7,5 @@
 // docs leave an order open, the model follows each one.
 //
 // The keys of Enqueue have scripts and a reference of their own: see receipts_test.go. So do outages that outlast the default
-// attempts, and renamed fields: see orders_test.go.
+// attempts, and renamed fields: see orders_test.go. And so do the sends and tenants of jobs: see chains_test.go.
 package model

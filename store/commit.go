@@ -228,7 +228,17 @@ type InboxEntry struct {
 
 	fingerprint string      // identifies the stored event: see fingerprint.go
 	basis       *plan.Basis // see [bridge.DecidedOn]
+	wasDue      int64       // the column was_due, whose meaning depends on Parked
 	unstoredAt
+}
+
+// ParkedAt returns when the event was parked, to the millisecond. It is zero if the event is not parked, or if the time
+// was not recorded.
+func (e *InboxEntry) ParkedAt() time.Time {
+	if !e.Parked || e.wasDue <= 0 {
+		return time.Time{}
+	}
+	return time.UnixMilli(e.wasDue).UTC()
 }
 
 func appendEntries(entries []InboxEntry, sends []Send, rows []plan.Send) []InboxEntry {

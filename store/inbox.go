@@ -168,6 +168,7 @@ func entriesIn(res *engine.Result, parked bool) ([]InboxEntry, error) {
 		} else {
 			e.At = fromMillis(row[sent[3]])
 		}
+		e.wasDue, _ = row[sent[7]].Int()
 		e.Name, _ = row[sent[4]].Bytes()
 		e.Attempts, e.Crashes = counterOf(row[tried[0]]), counterOf(row[tried[1]])
 		e.RetryAt = fromMillis(row[tried[2]])

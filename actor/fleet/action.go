@@ -47,6 +47,8 @@ const StatusQueued store.Status = record.StatusQueued
 //   - After a failed job or run has been retried, a caller that repeats its call gets the new outcome instead of
 //     the old error.
 //   - After a failed child job has been retried, cancelling its parent no longer cancels the job.
+//   - Strays stay parked, except those of a failed run (see below). With [WithReuse], so does any other event that was
+//     parked before the execution began, or that its end has left parked. [Fleet.Replay] delivers them.
 //   - A retry keeps the most recent errors. A failed run that is retried loses any labels and status that it set
 //     after the failed step.
 //   - If the timer that should wake a workflow run is missing from the database, ActionMend recreates it. "quorate

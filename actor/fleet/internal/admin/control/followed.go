@@ -93,7 +93,7 @@ func (o Operator) End(ctx context.Context, id string) (*store.Execution, error) 
 	if err != nil {
 		return nil, err
 	}
-	if isOver, err := o.isOver(ctx, x); !isOver {
+	if isOver, err := o.isOver(ctx, x, continuesStream); !isOver {
 		return nil, err
 	}
 	return x, nil

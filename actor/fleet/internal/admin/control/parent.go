@@ -47,7 +47,7 @@ func (o Operator) Delete(ctx context.Context, it store.Summary, onlyOver bool) e
 	if err == nil && effects.HasChildrenToCancel(x) && record.CancelledChildrenUpTo.In(x) {
 		return fmt.Errorf("a worker has yet to cancel some of its children: %w: %w", store.ErrConflict, engine.ErrNotApplied)
 	} else if err == nil && onlyOver {
-		if over, err := o.isOver(ctx, x); !over {
+		if over, err := o.isOver(ctx, x, lifecycle.MayRestart); !over {
 			return cmp.Or[error](err, &store.ConflictError{ID: it.ID, Expected: it.Version, Found: x.Version})
 		}
 	}

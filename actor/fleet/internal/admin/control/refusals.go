@@ -91,7 +91,7 @@ func (o Operator) whyTooLate(x *store.Execution, e *store.InboxEntry) error {
 	}
 	isAwaitedStart := record.StartsChild(e) || e.Event.Kind == record.StartKind && record.IsCall(&e.Event)
 	switch {
-	case mayBeReused && (lifecycle.MayRestart(x, e) || e.Event.Kind == record.CancelKind): // It is for the next run.
+	case mayBeReused && (lifecycle.MayRestart(x, e) || lifecycle.IsParkedStray(e) || e.Event.Kind == record.CancelKind): // It is for the next run.
 		return nil
 	case isAwaitedStart, e.Event.Kind == record.RetryKind, record.WithdrawnCall(&e.Event) != "": // These get an answer, or reopen the run.
 		return nil

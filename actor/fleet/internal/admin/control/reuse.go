@@ -15,10 +15,13 @@ func (o Operator) targetOf(x *store.Execution) *lifecycle.Target {
 	return &lifecycle.Target{Stored: x, Rules: o.Rules(x.DefinitionID)}
 }
 
+// restartRule reports whether e counts as the beginning of the run that follows the finished x.
+type restartRule func(x *store.Execution, e *store.InboxEntry) bool
+
 // findNextRun looks for an event that is about to begin the next run under a finished id.
-func (o Operator) findNextRun(ctx context.Context, target *lifecycle.Target) error {
+func (o Operator) findNextRun(ctx context.Context, target *lifecycle.Target, restarts restartRule) error {
 	x := target.Stored
-	first, err := o.EventsOf(x.DefinitionID, x.ID).Find(ctx, func(e *store.InboxEntry) bool { return lifecycle.MayRestart(x, e) })
+	first, err := o.EventsOf(x.DefinitionID, x.ID).Find(ctx, func(e *store.InboxEntry) bool { return restarts(x, e) })
 	if err != nil {
 		return err
 	}
@@ -30,7 +33,7 @@ func (o Operator) findNextRun(ctx context.Context, target *lifecycle.Target) err
 func (o Operator) decideAction(ctx context.Context, in lifecycle.Input, target *lifecycle.Target) (lifecycle.ActionDecision, error) {
 	decision, lack := lifecycle.DecideAction(in, target)
 	if lack == lifecycle.LacksNextRun {
-		if err := o.findNextRun(ctx, target); err != nil {
+		if err := o.findNextRun(ctx, target, lifecycle.MayRestart); err != nil {
 			return "", err
 		}
 		decision, _ = lifecycle.DecideAction(in, target)
@@ -39,11 +42,11 @@ func (o Operator) decideAction(ctx context.Context, in lifecycle.Input, target *
 }
 
 // isOver reports whether an execution has finished, and no event waits that begins its next run.
-func (o Operator) isOver(ctx context.Context, x *store.Execution) (bool, error) {
+func (o Operator) isOver(ctx context.Context, x *store.Execution, restarts restartRule) (bool, error) {
 	target := o.targetOf(x)
 	over, lack := lifecycle.IsOver(target)
 	if lack == lifecycle.LacksNextRun {
-		if err := o.findNextRun(ctx, target); err != nil {
+		if err := o.findNextRun(ctx, target, restarts); err != nil {
 			return false, err
 		}
 		over, _ = lifecycle.IsOver(target)

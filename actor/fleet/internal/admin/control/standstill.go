@@ -59,11 +59,17 @@ func holdsUp(x *store.Execution, e *store.InboxEntry) bool {
 	case record.Halted:
 		return record.IsHaltedBy(x, e)
 	case record.Reusable:
-		return lifecycle.MayRestart(x, e) && !cameTooEarly(e)
+		return continuesStream(x, e)
 	case record.Queued:
 		return !record.IsOwn(e) && !strings.HasPrefix(e.DefinitionID, record.PublisherPrefix) && !cameTooEarly(e)
 	}
 	return false
+}
+
+// continuesStream reports whether a follower of the finished x has to wait for the run that e begins.
+func continuesStream(x *store.Execution, e *store.InboxEntry) bool {
+	staysParked := e.Parked && cameTooEarly(e) || lifecycle.IsLeftBehind(x, e)
+	return lifecycle.MayRestart(x, e) && !staysParked
 }
 
 // cameTooEarly reports whether an event was parked for lack of an execution, which may yet begin.

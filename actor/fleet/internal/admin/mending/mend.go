@@ -2,6 +2,7 @@ package mending
 
 import (
 	"context"
+	"fmt"
 	"slices"
 	"strings"
 
@@ -32,7 +33,7 @@ func Mend(m Mender, ctx context.Context, s *Subject) Plan {
 	if s.x != nil {
 		phase = record.PhaseOf(s.x)
 	}
-	stuck := s.stuckEvents()
+	stuck := slices.DeleteFunc(s.stuckEvents(), s.isLeftBehind)
 	switch phase {
 	case record.Suspended: // a replayed event would not wait
 		return refuse("an operator has suspended it; resume it instead")
@@ -74,8 +75,13 @@ func Mend(m Mender, ctx context.Context, s *Subject) Plan {
 			return refuse("mend its child instead: " + why)
 		}
 	}
+	if e := s.find(s.isLeftBehind); e != nil {
+		return refuse(fmt.Sprintf("event %d was parked for an earlier execution or for none; discard it, or replay it by its number", e.Seq))
+	}
 	return refuse("nothing of it is parked or waits for another attempt")
 }
+
+func (s *Subject) isLeftBehind(e *store.InboxEntry) bool { return lifecycle.IsLeftBehind(s.x, e) }
 
 // abandonHungSteps returns the plan that makes a run's turn stop waiting for its hung steps, and try them again.
 func (m Mender) abandonHungSteps(x *store.Execution, at record.Position) Plan {
@@ -178,7 +184,7 @@ func (m Mender) unhalt(s *Subject) Plan {
 	if e := s.find(halts); e != nil && (s.run != nil || e.Event.Kind == record.StartKind) {
 		return replay([]*store.InboxEntry{e}) // a run's other events must not overtake it
 	} else if e != nil {
-		return replay(s.events)
+		return replay(slices.DeleteFunc(slices.Clone(s.events), s.isLeftBehind))
 	}
 	reason, _ := record.HaltReason(x)
 	return Plan{Condition: parked, Cause: reason, do: func(ctx context.Context) error {

@@ -104,14 +104,27 @@ func RefusalOfReplay(ctx context.Context, f *fleet.Fleet, seqs []int64) (refusal
 	return refused.First(), err
 }
 
-// replayable leaves out the events that cannot be retried, and returns a remark if there are any.
+// replayable leaves out the events that cannot be retried, or only by their numbers. It returns a remark for each of the two.
 func replayable(ctx context.Context, f *fleet.Fleet, seqs []int64) (kept []int64, remarks []string, _ error) {
-	refused, err := hidden.Of(f).Operator().RefusalsOfReplay(ctx, seqs)
+	operator := hidden.Of(f).Operator()
+	refused, err := operator.RefusalsOfReplay(ctx, seqs)
+	if err != nil {
+		return nil, nil, err
+	}
 	if len(refused) > 0 {
 		remarks = append(remarks, "Left out, since no handler would get them: "+words.Number(store.Count{N: len(refused)}, "event")+
 			". For example, "+refused.First().Error()+".")
 	}
-	return slices.DeleteFunc(slices.Clone(seqs), func(seq int64) bool { return refused[seq] != nil }), remarks, err
+	kept = slices.DeleteFunc(slices.Clone(seqs), func(seq int64) bool { return refused[seq] != nil })
+	isLeft, err := operator.LeftBehind(ctx, kept)
+	if err != nil {
+		return nil, nil, err
+	}
+	if len(isLeft) > 0 {
+		remarks = append(remarks, "Left out, since they were parked for an earlier execution or for none: "+words.Number(store.Count{N: len(isLeft)}, "event")+
+			". To deliver one anyway, replay it by its number.")
+	}
+	return slices.DeleteFunc(kept, func(seq int64) bool { return isLeft[seq] }), remarks, nil
 }
 
 // CountOtherJobs returns how many jobs a deletion of some executions would remove, beyond one for each id.

@@ -11,7 +11,7 @@ import (
 )
 
 // MissedByRun returns the events that were parked as strays of the failed run x, and that its retry or restart
-// receives, in the order of their arrival. journal is x's journal, and must not be empty.
+// receives, in the order of their arrival. journal is x's journal.
 func MissedByRun(x *store.Execution, journal []*runlog.Entry, events []*store.InboxEntry) (missed []*store.InboxEntry) {
 	isInJournal := make(map[string]bool)
 	for _, entry := range journal {
@@ -19,11 +19,10 @@ func MissedByRun(x *store.Execution, journal []*runlog.Entry, events []*store.In
 			isInJournal[entry.Event] = true
 		}
 	}
-	began := time.UnixMicro(journal[0].Began)
 	for _, e := range events {
 		isMessage := e.Event.Kind != record.StartKind && !record.IsCall(&e.Event)
-		mayBeOfEarlierRun := record.IsReusable(x) && !isInJournal[e.Event.ID] && arrivalOf(e).Before(began)
-		if IsParkedStray(e) && isMessage && !mayBeOfEarlierRun {
+		isOfEarlierRun := !isInJournal[e.Event.ID] && wasParkedBefore(e, x.CreatedAt)
+		if IsParkedStray(e) && isMessage && !isOfEarlierRun {
 			missed = append(missed, e)
 		}
 	}
@@ -32,11 +31,6 @@ func MissedByRun(x *store.Execution, journal []*runlog.Entry, events []*store.In
 		return cmp.Or(arrivalOf(a).Compare(arrivalOf(b)), trueFirst(isInJournal[a.Event.ID], isInJournal[b.Event.ID]))
 	})
 	return missed
-}
-
-// IsParkedStray reports whether an event was parked with the decision [ParkStray].
-func IsParkedStray(e *store.InboxEntry) bool {
-	return e.Parked && record.ReasonIn(e.Error) == record.Stray
 }
 
 // arrivalOf returns when an event was sent or fell due, whichever is later.

@@ -28,7 +28,7 @@ func (r *Rules) Restarts(x *store.Execution, e *store.InboxEntry) bool {
 // MayRestart reports whether an event is for the next run of a finished execution, as far as that is known without the
 // definition.
 func MayRestart(x *store.Execution, e *store.InboxEntry) bool {
-	if e.DefinitionID != x.DefinitionID || record.IsOwn(e) || record.IsCancelledEvent(x, e) {
+	if e.DefinitionID != x.DefinitionID || record.IsOwn(e) || record.IsCancelledEvent(x, e) || IsParkedStray(e) {
 		return false
 	}
 	if record.StartsChild(e) {

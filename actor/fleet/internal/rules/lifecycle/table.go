@@ -10,6 +10,7 @@
 //   - unique.go: which sends a unique job merges
 //   - withdrawal.go: what becomes of a call that a run takes back
 //   - parking.go: strays, parked events, and executions that have not begun
+//   - left_behind.go: which parked events a mend or a retry leaves alone
 //   - missed.go: which strays a failed run receives when it is retried or restarted
 //
 // A rule may depend on what else waits in the inbox, which takes a search. Most events need none, so the caller does

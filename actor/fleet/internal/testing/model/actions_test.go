@@ -72,7 +72,7 @@ func (w *world) act(a action) {
 // isOver reports whether an execution has finished, and no event waits that begins its next run.
 func (w *world) isOver(x *execution) bool {
 	return x.finished() && !(w.rulesOf(x).reuse && slices.ContainsFunc(x.events, func(e event) bool {
-		return e.kind == sent && !e.covered && !e.joined && !w.isSpent(x, e)
+		return e.kind == sent && !e.covered && !e.joined && !w.isSpent(x, e) && !(e.place == parked && e.isStray)
 	}))
 }
 

@@ -13,6 +13,7 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/internal/data/stream"
+	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/store"
 )
 
@@ -23,15 +24,15 @@ import (
 // Three named events end a response:
 //
 //   - "end" means that the execution has finished. Unless it succeeded, the event's data has a "code" of "failed" or
-//     "discarded". The client should close its EventSource.
+//     "discarded". The code is "not_found" if the id has had no work for 30 seconds, or for [Config.Timeout] if that is
+//     shorter: the work was removed, or is yet to be sent. The client should close its EventSource.
 //   - "gap" means that the stream cannot continue from the cursor: see [fleet.ErrGap]. The client should close its
 //     EventSource.
 //   - "parked" means that the execution cannot continue until an operator acts. A browser then reconnects every 5
 //     seconds.
 //
-// A response also ends after [Config.Timeout], if the id has no work for a while, or when its server begins to shut
-// down. A browser then reconnects and continues from its last cursor. [Config.Authorize] is called again for each
-// reconnection.
+// A response also ends after [Config.Timeout], or when its server begins to shut down. A browser then reconnects and
+// continues from its last cursor. [Config.Authorize] is called again for each reconnection.
 func Follow(path, id string, f *fleet.Fleet) Route {
 	servers := new(shutdowns)
 	return Route{http.MethodGet, path, id, http.StatusOK, func(ctx context.Context, r request) (any, error) {
@@ -43,13 +44,29 @@ func Follow(path, id string, f *fleet.Fleet) Route {
 		events := func(yield func(fleet.Entry[json.RawMessage], error) bool) {
 			ctx, release := servers.bind(ctx)
 			defer release()
-			fleet.Follow[json.RawMessage](ctx, f, r.id, after)(yield)
+			for e, err := range fleet.Follow[json.RawMessage](ctx, f, r.id, after) {
+				// The request may time out before Follow gives up, and the next request would begin the wait anew.
+				if errors.Is(err, context.DeadlineExceeded) && lacksWork(ctx, f, r.id) {
+					err = &store.NotFoundError{ID: r.id}
+				}
+				if !yield(e, err) {
+					return
+				}
+			}
 		}
 		// The server has to know of the route before the client gets a byte, or a shutdown might begin unnoticed.
 		_, release := servers.bind(ctx)
 		release()
 		return eventSource(events), stream.Check(r.id, after)
 	}}
+}
+
+// lacksWork reports whether an id is known to have no execution and no event. ctx may have ended.
+func lacksWork(ctx context.Context, f *fleet.Fleet, id string) bool {
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), 5*time.Second)
+	defer cancel()
+	exists, err := hidden.Of(f).Operator().Exists(ctx, id)
+	return err == nil && !exists
 }
 
 // eventSource is the result of a route that answers with server-sent events.
@@ -95,7 +112,9 @@ func (c *Config) serveEvents(w http.ResponseWriter, r *http.Request, route Route
 			send("event: end\ndata: %s", `{"code":"failed"}`)
 		case errors.Is(err, fleet.ErrDiscarded):
 			send("event: end\ndata: %s", `{"code":"discarded"}`)
-		case errors.Is(err, store.ErrNotFound): // A page may open the stream long before it starts the work.
+		case errors.Is(err, store.ErrNotFound):
+			_ = control.SetWriteDeadline(time.Now().Add(time.Second)) // The search for work may have outlasted the request.
+			send("event: end\ndata: %s", `{"code":"not_found"}`)
 		case err != nil && r.Context().Err() == nil && !errors.Is(err, context.Canceled):
 			c.Logger.Warn("fleethttp: a stream has failed", "route", route.path, "error", err)
 		}

@@ -76,3 +76,23 @@ func TestFollow(t *testing.T) {
 		}
 	})
 }
+
+func TestTheStreamOfAnIDWithoutWorkEnds(t *testing.T) {
+	for name, timeout := range map[string]time.Duration{"default": 0, "short": 3 * time.Second, "long": 2 * time.Minute} {
+		t.Run(name, func(t *testing.T) {
+			inMemory(t, func(t *testing.T, eng engine.Engine) {
+				f := open(t, eng)
+				config := fleethttp.Config{Timeout: timeout, Authorize: func(*http.Request, string) bool { return true }}
+				h := fleethttp.New(config, fleethttp.Follow("/{id}", "{id}", f))
+				if body := serveJSON(h, "GET /removed", "", "").Body.String(); !strings.HasSuffix(body, "event: end\ndata: {\"code\":\"not_found\"}\n\n") {
+					t.Errorf("the stream of no work: %q", body)
+				}
+				_, err := f.Send(t.Context(), "say", "queued", "go", nil).Await(t.Context())
+				must(t, err)
+				if events, _ := eventsIn(t, serveJSON(h, "GET /queued", "", "")); len(events) > 0 {
+					t.Errorf("the stream of work that waits: %q", events)
+				}
+			})
+		})
+	}
+}

@@ -182,7 +182,7 @@ func (f *Fleet) newDefinition(name string, o options) *definition {
 	if o.job {
 		d.handlers.Tally = jobtally.New(name)
 		d.handlers.Unrecorded, d.handlers.History = o.unrecorded, o.history
-		d.handlers.WithoutParking, d.handlers.FailedJobsExpire = o.unparked, o.keepFailed > 0
+		d.handlers.WithoutParking = o.unparked
 	}
 	return d
 }

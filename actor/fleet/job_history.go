@@ -20,8 +20,8 @@ const maxHistory = 10_000
 // replaced when the next job at its id ends. [WithRetention] also applies to the history, based on when each
 // job ended. A failed job that you retry takes up another of the n entries.
 //
-// Failed jobs are kept for their retention period, with or without WithHistory. If no retention is set, each id
-// keeps its latest 100 failed jobs, or n if that is more, and the removal of an older one is logged.
+// Failed jobs are kept for their retention period, with or without WithHistory. If no retention is set, they are
+// kept until you retry or delete them.
 //
 // Pass WithHistory to [Job] or [Periodic]. Job panics if you also pass [WithoutRecord]. If you pass WithHistory to
 // [Open] or [New], it sets the default for all jobs that do not use WithoutRecord.

@@ -65,23 +65,6 @@ func (t History) WithKey(ctx context.Context, key string) (*EarlierJob, error) {
 	return new(earlierIn(row)), nil
 }
 
-// TrimFailed removes the failed jobs of an id that are not among its latest, and returns how many. It writes only if there are any.
-func (t History) TrimFailed(ctx context.Context, id string, latest int) (int, error) {
-	const failed = ` FROM quorate_history WHERE execution_id=?1 AND ending='` + plan.EndedFailed + `'`
-	tooOld, err := query.First(ctx, t.Store, "surplus of failed jobs", `SELECT place AS place,finished AS finished`+failed+` ORDER BY place DESC LIMIT 1 OFFSET ?2`,
-		engine.Text(id), engine.Int(int64(latest)))
-	if tooOld == nil {
-		return 0, err
-	}
-	// The time keeps a request that arrives late from the rows of an id that was deleted and used again.
-	results, err := write(ctx, t.Store, []engine.Statement{{Name: "trim failed jobs", SQL: `DELETE` + failed + ` AND place<=?2 AND finished<=?3`,
-		Args: []engine.Value{engine.Text(id), tooOld.At(0), tooOld.At(1)}}})
-	if err != nil {
-		return 0, err
-	}
-	return int(results[0].RowsAffected), nil
-}
-
 // Newest returns the newest earlier job of an id, or nil.
 func (t History) Newest(ctx context.Context, id string) (*EarlierJob, error) {
 	jobs, _, err := t.From(ctx, id, LastJob-1, 1)

@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"log/slog"
 	"os"
 	"slices"
 	"strings"
@@ -18,7 +17,6 @@ import (
 	"github.com/quorate/quorate/actor/fleet/flow"
 	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
 	"github.com/quorate/quorate/internal/sql/query"
-	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -193,37 +191,6 @@ func TestHistoryKeepsTheLatest(t *testing.T) {
 		w.wantHistory("many/7", "done 4", "done 3", "done 2")
 		w.wantEarlierJobs(3 + 40*2)
 	}, fleet.WithHistory(3))
-}
-
-func TestIDKeepsAHundredFailedJobs(t *testing.T) {
-	testkit.Slow(t)
-	for name, c := range map[string]struct {
-		retention time.Duration
-		kept      int
-	}{"without a retention": {0, 100}, "with one": {time.Hour, 103}} {
-		t.Run(name, func(t *testing.T) {
-			harness.InMemory(t, func(t *testing.T, eng engine.Engine) {
-				var log testkit.Buffer
-				ctx, f := t.Context(), harness.Open(t, eng, fleet.WithLogger(slog.New(slog.NewTextHandler(&log, nil))))
-				job := fleet.Job(f, "j", func(context.Context, int) (int, error) { return 0, fleet.Permanent(errDown) }, fleet.WithoutParking(), fleet.WithRetention(0, c.retention))
-				stop := harness.Run(t, f)
-				for n := range 103 {
-					if _, err := job.Call(ctx, "a", n).Await(ctx); !errors.Is(err, fleet.ErrFailed) || !strings.Contains(err.Error(), "down") {
-						t.Fatalf("call %d: %v", n, err)
-					}
-				}
-				settle()
-				stop()
-				jobs, err := job.History(ctx, "a")
-				if err != nil || len(jobs) != c.kept || string(jobs[0].Input) != "102" || string(jobs[c.kept-1].Input) != fmt.Sprint(103-c.kept) {
-					t.Errorf("%d jobs are kept: %v", len(jobs), err)
-				}
-				if n := strings.Count(log.String(), "too many failed jobs"); n != 103-c.kept {
-					t.Errorf("the log tells of %d that went", n)
-				}
-			})
-		})
-	}
 }
 
 func TestEarlierJobsExpireByTheirOwnEnds(t *testing.T) {

@@ -96,7 +96,6 @@ func (ex *Executor) Commit() (stoppedTimers, sentEventIDs []string, err error) {
 	ex.reportEventsTakenOutsideBatch()
 	if ex.batch.endedAsFailed && ex.Stored.Status == store.StatusFailed {
 		ex.log.Warn("fleet: an execution has failed", "definition", ex.def.Name, "execution", ex.id, "error", ex.Stored.Error)
-		ex.trimFailedJobs()
 	}
 	ex.deliverReplies()
 	stoppedTimers = ex.submission.stoppedTimers

@@ -55,9 +55,8 @@ type Definition struct {
 	OnFailure       *Handler            // nil if the definition has none
 	AroundSteps     []invoke.Middleware // the middleware around each step of a workflow
 	Tally           *jobtally.Tally     // counts the attempts of a job; nil for other definitions
-	// WithoutParking is true if a job ends as failed after its last attempt, instead of being parked. FailedJobsExpire
-	// is true if a retention period removes failed jobs.
-	WithoutParking, FailedJobsExpire bool
+	// WithoutParking is true if a job ends as failed after its last attempt, instead of being parked.
+	WithoutParking bool
 
 	failedAttempts failedAttempts
 }

@@ -15,9 +15,6 @@ import (
 // An id has one execution, which the next job with that id replaces. This file moves finished jobs to the id's history,
 // so that they can still be listed: see record.EarlierJob.
 
-// failedJobsKept is how many failed jobs an id keeps if no retention removes them.
-const failedJobsKept = 100
-
 // archiveReplacedJob makes c, the commit that stores the id's next job, move the stored, finished job to the history.
 // [record.EarlierJob] decides whether that job is kept at all. It does nothing if the definition is not a job.
 func (ex *Executor) archiveReplacedJob(c *store.Commit) {
@@ -89,26 +86,4 @@ func (ex *Executor) newCancelledJob(start *store.InboxEntry) *store.Execution {
 	}
 	ex.recordFinishedJob(job, start)
 	return job
-}
-
-// trimFailedJobs removes the id's oldest failed jobs if there are too many and no retention period removes them. It is
-// called after a commit has ended a job as failed, because only that increases their number.
-func (ex *Executor) trimFailedJobs() {
-	needsTrimming := ex.def.Job && !ex.def.FailedJobsExpire
-	wasFirstCommit := ex.Stored.Version == 1 // The id then has no earlier jobs.
-	if !needsTrimming || wasFirstCommit {
-		return
-	}
-	kept := max(failedJobsKept, ex.def.History)
-	keptInHistory := kept - 1 // The execution itself holds the latest failed job.
-	history := tables.History{Store: ex.store.Sync()}
-	removed, err := history.TrimFailed(ex.ctx, ex.id, keptInHistory)
-	switch {
-	case removed > 0:
-		ex.log.Warn("fleet: an id has too many failed jobs, so the oldest is removed with its input; WithRetention keeps them by time instead",
-			"definition", ex.def.Name, "execution", ex.id, "kept", kept, "removed", removed)
-	// The next failure trims the jobs again, so an error is only logged. IsNews keeps the warning from being repeated.
-	case err != nil && ex.task.Env.News.IsNews("failed jobs"):
-		ex.log.Warn("fleet: the oldest failed jobs of an id may not have been removed", "definition", ex.def.Name, "execution", ex.id, "error", err)
-	}
 }

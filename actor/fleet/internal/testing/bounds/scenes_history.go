@@ -42,9 +42,6 @@ func (w *world) playHistory() {
 	must(a.Store().Sync().Purge(ctx, succeeded, 1)) // it leaves the failed job
 	oldJobs := cleanup.OldJobs{Endings: []cleanup.Ending{cleanup.Failed}, Before: time.UnixMicro(2)}
 	must(oldJobs.Exist(ctx, cleanup.Over(w.eng, time.Minute, func(bool, time.Duration, error) {})))
-	for range 101 {
-		_, _ = failing.Call(ctx, "retraction/1", true).Await(ctx)
-	}
 	jobs := must(hidden.Of(a.Fleet).JobHistory(ctx, "delivery", "delivery/busy", 20))
 	w.ok(a.MendJob(ctx, "delivery/busy", jobs[2].Key))
 	const ofOneID = `SELECT state AS state FROM quorate_job_history WHERE id='other/done/7'`

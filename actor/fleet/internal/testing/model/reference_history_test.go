@@ -2,7 +2,7 @@ package model
 
 import "slices"
 
-// The finished jobs that an id keeps: docs/mending.md and docs/cleanup.md. No script has so many that one goes for their number.
+// The finished jobs that an id keeps: docs/mending.md and docs/cleanup.md. No script has more than WithHistory keeps.
 // Cancelled jobs are left out on both sides.
 
 // An endedJob is one that its own code has ended, and that outlasts the next job of its id.

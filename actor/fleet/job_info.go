@@ -54,7 +54,7 @@ type JobInfo struct {
 	// Attempts is the number of completed attempts. Retrying a parked or failed job resets it.
 	Attempts int
 	// AttemptsLeft is the number of remaining attempts, including one that is running. It is set only after the
-	// first failure and before the last.
+	// first failure and before the last, and is 0 for a step whose attempts have no limit.
 	AttemptsLeft int `json:",omitempty"`
 	// NextAttempt is when a scheduled or retrying job is due.
 	NextAttempt time.Time `json:",omitzero"`

@@ -16,6 +16,8 @@ func describeAttemptsLeft(x *store.Execution) string {
 	switch p := record.PositionIn(x); {
 	case p.State != record.StepRetrying:
 		return ""
+	case p.Left == 0:
+		return fmt.Sprintf(" Step %q has no limit on its attempts.", p.Step)
 	case p.Left == 1:
 		return fmt.Sprintf(" Step %q has 1 attempt left.", p.Step)
 	default:

@@ -20,7 +20,7 @@ type FailingStep struct {
 	// Runs is the number of runs in the group, capped at 1,000. The following fields cover only the counted runs.
 	Runs store.Count
 	// Since is when the first of the runs reached the step. AttemptsLeft is the lowest number of remaining
-	// attempts among the runs.
+	// attempts among the runs, or 0 if none of them has a limit.
 	Since        time.Time
 	AttemptsLeft int
 	// Example is the id of the run that reached the step first.

@@ -17,7 +17,7 @@ import (
 func stuckShop(s *shop) {
 	s.down.Store(true)
 	s.deploy(func(f *fleet.Fleet) {
-		s.checkout(fleet.WithRetryPause(time.Hour))(f)
+		s.checkout(fleet.WithRetryPause(time.Hour), fleet.WithMaxAttempts(25))(f)
 		flow.Define(f, "refund", func(*flow.Run, struct{}) (int, error) {
 			if s.down.Load() { //quoratevet:ignore stands for a deployment
 				panic("no rate for CHF")

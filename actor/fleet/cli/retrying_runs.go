@@ -51,7 +51,7 @@ func (c *call) showRetrying(runs []standing.Run) error {
 	}
 	t := newTable("", "EXECUTION", "DEFINITION", "STEP", " SINCE", " FAILED", " LEFT", "LAST ERROR")
 	for _, r := range shown {
-		t.add(line(r.ExecutionID, idWidth), line(r.DefinitionID, 30), line(r.Step, 30), words.Ago(r.Since), fmt.Sprint(r.Failed), fmt.Sprint(r.Left), errorLine(r.Error, 80))
+		t.add(line(r.ExecutionID, idWidth), line(r.DefinitionID, 30), line(r.Step, 30), words.Ago(r.Since), fmt.Sprint(r.Failed), attemptsLeft(r.Left), errorLine(r.Error, 80))
 	}
 	t.print(c.out)
 	if len(runs) > len(shown) {
@@ -61,13 +61,20 @@ func (c *call) showRetrying(runs []standing.Run) error {
 	return nil
 }
 
+func attemptsLeft(n int) string {
+	if n == 0 {
+		return "no limit"
+	}
+	return fmt.Sprint(n)
+}
+
 func (c *call) showRetryingGroups(groups []standing.Group) error {
 	if c.json {
 		return printEach(c, groups)
 	}
 	t := newTable("", " RUNS", "DEFINITION", "STEP", " SINCE", " ATTEMPTS LEFT", "ERROR")
 	for _, g := range groups {
-		t.add(words.Count(g.Runs), line(g.DefinitionID, 30), line(g.Step, 30), words.Ago(g.Since), fmt.Sprint(g.AttemptsLeft), errorLine(g.Error, 120))
+		t.add(words.Count(g.Runs), line(g.DefinitionID, 30), line(g.Step, 30), words.Ago(g.Since), attemptsLeft(g.AttemptsLeft), errorLine(g.Error, 120))
 	}
 	t.print(c.out)
 	scope := ""

@@ -38,8 +38,8 @@
 //
 // # Steps
 //
-// [Do] runs a function and stores its result. A step that fails is retried with backoff, by default for 25 attempts
-// over about an hour, and then the run is parked. Do returns a [*StepError] after a [fleet.Permanent] error, or after
+// [Do] runs a function and stores its result. A step that fails is retried with backoff, by default until it
+// succeeds or the run no longer needs it. Do returns a [*StepError] after a [fleet.Permanent] error, or after
 // the attempts that you have set with [fleet.WithMaxAttempts]. A step that is interrupted by a crash runs again, with
 // the same key argument, so pass that key to other services as an idempotency key.
 //

@@ -318,11 +318,7 @@ func (m *machine) recordFailure(o *operation, f attempt.Failure) {
 		_, mistaken = panicked.Value.(mistake)
 		m.turn.Worker.Warn("a step panics", fmt.Errorf("step %q: %w\n%s", o.Name, f.Err, panicked.Stack))
 	}
-	state := countFailure(o.Entry, o.policy, f)
-	isOutage := state == runlog.Parked && !mistaken && !o.policy.Halt
-	switch {
-	case isOutage && m.run.hasLost(o): // the run may never need the step, so retry it instead of parking
-		m.log.resetAttempts(o.Entry)
+	switch state := countFailure(o.Entry, o.policy, f); {
 	case mistaken, state == runlog.Parked:
 		o.Due = 0
 		m.log.set(o.Entry, runlog.Parked)
@@ -338,15 +334,20 @@ func (m *machine) recordFailure(o *operation, f attempt.Failure) {
 	}
 }
 
-// hasLost reports whether o was a candidate of [First], and the function is no longer waiting for it. r may be nil.
-func (r *Run) hasLost(o *operation) bool {
-	return r != nil && o.raced && !slices.Contains(r.awaited.choices(), o)
+// retriesForever reports whether a step has no limit on its attempts. Parking its run would also stop the run's timers,
+// messages and deadline. A compensation has none of those to wait for.
+func retriesForever(e *runlog.Entry, p attempt.Policy) bool {
+	return e.Kind == runlog.Step && p.HasDefaultAttempts
 }
 
 // countFailure records a failed attempt in e, and returns the entry's next state: Waiting, Parked or Failed.
 func countFailure(e *runlog.Entry, p attempt.Policy, f attempt.Failure) runlog.State {
-	next := f.NextRow(store.InboxEntry{Attempts: e.Attempts - e.AttemptsBeforeRetry}, time.Now(), rand.Float64())
-	e.Attempts = e.AttemptsBeforeRetry + next.Attempts
+	earlier := e.Attempts - e.AttemptsBeforeRetry
+	if retriesForever(e, p) && !fault.IsBadValue(f.Err) {
+		earlier = min(earlier, p.MaxAttempts-2) // Each further failure counts as the last but one, and repeats its pause.
+	}
+	next := f.NextRow(store.InboxEntry{Attempts: earlier}, time.Now(), rand.Float64())
+	e.Attempts += next.Attempts - earlier
 	if f.Kind != attempt.Snooze {
 		e.Error = runlog.NewError(f.Err)
 	}
@@ -354,7 +355,7 @@ func countFailure(e *runlog.Entry, p attempt.Policy, f attempt.Failure) runlog.S
 	case !next.Parked:
 		e.Due = next.RetryAt.UnixMicro()
 		return runlog.Waiting
-	case e.Kind == runlog.Undo, fault.IsBadValue(f.Err), (p.Halt || p.HasDefaultAttempts) && f.Kind != attempt.Permanent:
+	case e.Kind == runlog.Undo, fault.IsBadValue(f.Err), p.Halt && f.Kind != attempt.Permanent:
 		return runlog.Parked
 	}
 	return runlog.Failed

@@ -65,7 +65,11 @@ func TestOutageRefundsNothing(t *testing.T) {
 				w, mend := startOrder(t, f, &s, way, errSoldOut, fleet.WithMaxAttempts(0))
 				f.Advance(90 * time.Minute)
 				mend()
-				retryTheParked(t, f)
+				if way == "step" { // It is still retrying.
+					f.Advance(5 * time.Minute)
+				} else {
+					retryTheParked(t, f)
+				}
 				wantResult(t, w, "x", "shipped")
 				s.want(t, "")
 			})

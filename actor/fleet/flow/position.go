@@ -38,7 +38,10 @@ func (m *machine) currentPosition() record.Position {
 		return p
 	}
 	p := record.Position{Step: runlog.BaseName(at.Name), State: record.StepStates[rank], Since: time.UnixMicro(at.Began)}
-	p.Failed, p.Left = at.Attempts-at.AttemptsBeforeRetry, max(0, at.policy.MaxAttempts-at.Attempts+at.AttemptsBeforeRetry)
+	p.Failed = at.Attempts - at.AttemptsBeforeRetry
+	if p.State.HoldsUp() && !retriesForever(at.Entry, at.policy) {
+		p.Left = max(1, at.policy.MaxAttempts-p.Failed) // A deployment may have lowered the limit.
+	}
 	if p.State == record.StepHung {
 		p.Error = ignoresTimeout(at)
 	} else if at.Error != nil {

@@ -24,10 +24,10 @@ import (
 // [fleet.Again], and takes the options [fleet.WithMaxAttempts], [fleet.WithRetryPause], [fleet.WithBackoff] and
 // [fleet.WithTimeout]. [WithSharedCommit] reduces the number of commits for cheap steps.
 //
-// A step fails if it returns a Permanent error, or uses up the attempts that WithMaxAttempts has set at any level. If
-// it uses up the default attempts, the run is parked instead, and a retry of the run continues with the step. With
-// [fleet.WithHalt], that also holds for attempts that you have set. A step that has lost in [First] gets the default
-// attempts again and again, until the function awaits it or the run ends.
+// A step fails if it returns a Permanent error, or uses up the attempts that WithMaxAttempts has set at any level. With
+// [fleet.WithHalt], using up those attempts parks the run instead. Without WithMaxAttempts, the step is retried until it
+// succeeds or the run no longer needs it. The pause after its 24th attempt then applies to all later attempts, and is up
+// to 5 minutes by default. Timers, messages and cancellation still reach the run.
 //
 // The step's context is cancelled when the run no longer needs the step: the run is cancelled, ends, or calls
 // [Future.Cancel]. [context.Cause] then matches both [ErrCancelled] and [context.Canceled]. The cause does not match
@@ -70,7 +70,7 @@ func Go[T any](r *Run, name string, do func(ctx context.Context, key string) (T,
 // Undo registers a compensation. If the workflow's function returns an error, including [ErrCancelled], its
 // compensations run one at a time in reverse order. Each compensation is a step with its own idempotency key, and
 // takes the options of [Do]. It may have the same name as the step that it undoes. A compensation that fails
-// permanently parks the run.
+// permanently, or uses up its attempts (25 by default), parks the run.
 //
 // A step that fails may still have taken effect. So call Undo before the step, and identify the step's effect by the
 // key from [Run.NextKey].

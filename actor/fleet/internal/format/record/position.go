@@ -57,6 +57,7 @@ type Position struct {
 	State StepState
 	Since time.Time
 	// These are set if the step holds the run up: its failed attempts, its remaining attempts and its last error.
+	// Left is 0 if the attempts have no limit.
 	Failed, Left int
 	Error        string
 }

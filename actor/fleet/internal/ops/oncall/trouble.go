@@ -28,7 +28,7 @@ func StateOf(s fleet.FailingStep) record.StepState {
 // Outlook says for how long the runs of a failing step have been there, and how long they will try.
 func Outlook(s fleet.FailingStep) string {
 	text := "for " + words.Short(time.Since(s.Since))
-	if !s.Hung {
+	if !s.Hung && s.AttemptsLeft > 0 {
 		text += ", " + words.Number(store.Count{N: s.AttemptsLeft}, "attempt") + " left"
 	}
 	return text

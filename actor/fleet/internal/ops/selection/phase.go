@@ -63,7 +63,7 @@ func (s Standing) Step() string {
 	switch at := s.At; {
 	case at.Step == "", at.State == record.StepFailed, at.State == record.StepSuspended, at.State == record.StepWaiting:
 		return at.Step
-	case at.State == record.StepRetrying:
+	case at.State == record.StepRetrying && at.Left > 0:
 		return at.Step + " (retrying, " + words.Number(store.Count{N: at.Left}, "attempt") + " left)"
 	default:
 		return at.Step + " (" + string(at.State) + ")"

@@ -133,10 +133,13 @@ func Groups(runs []Run) (groups []Group) {
 		i, known := at[key]
 		if !known {
 			i, at[key] = len(groups), len(groups)
-			groups = append(groups, Group{DefinitionID: r.DefinitionID, Step: r.Step, Hung: r.State == record.StepHung, AttemptsLeft: r.Left})
+			groups = append(groups, Group{DefinitionID: r.DefinitionID, Step: r.Step, Hung: r.State == record.StepHung})
 		}
 		g := &groups[i]
-		g.Runs, g.AttemptsLeft = store.Count{N: g.Runs.N + 1, More: g.Runs.More || r.More}, min(g.AttemptsLeft, r.Left)
+		g.Runs = store.Count{N: g.Runs.N + 1, More: g.Runs.More || r.More}
+		if r.Left > 0 && (g.AttemptsLeft == 0 || r.Left < g.AttemptsLeft) {
+			g.AttemptsLeft = r.Left
+		}
 		if !known || r.Since.Before(g.Since) {
 			g.Since, g.Error, g.Example = r.Since, r.Error, r.ExecutionID
 		}

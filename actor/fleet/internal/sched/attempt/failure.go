@@ -31,7 +31,7 @@ type Policy struct {
 	Halt             bool
 	SharedCommit     bool // applies only to steps
 	// HasDefaultAttempts is true if the program has not chosen MaxAttempts. Running out of them then says nothing but
-	// that an outage was long, so it must not make a workflow compensate.
+	// that an outage was long, so it must not make a workflow compensate. A step does not run out of them at all.
 	HasDefaultAttempts bool
 	// Schedule, if not nil, replaces the doubling of Backoff.
 	Schedule Schedule

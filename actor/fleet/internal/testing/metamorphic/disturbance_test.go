@@ -46,7 +46,7 @@ const (
 	defers     mishap = "defers"         // with fleet.Again
 	failsHard  mishap = "fails for good" // and is mended
 	givesUp    mishap = "gives up"       // for good, and is mended only if that parks it
-	outage     mishap = "outage"         // of all default attempts, and is mended
+	outage     mishap = "outage"         // of all default attempts. A step outlasts it, and other code is mended
 	deployment mishap = "deployment"
 	crash      mishap = "crash"
 	cancel     mishap = "cancel"

@@ -13,7 +13,8 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// Nobody mends a run that an outage has failed, so it has to be parked, and to compensate nothing.
+// Nobody mends a run that an outage has failed, so it has to go on, and to compensate nothing. Nor is a run mended that an
+// outage has parked at a step, since the step has to keep retrying.
 func TestOutageChangesNoResult(t *testing.T) {
 	testkit.Slow(t)
 	judgeEverywhere(t, judgeOutages, string(outage))

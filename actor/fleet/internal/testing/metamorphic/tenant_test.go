@@ -238,7 +238,7 @@ func (w *world) mendParked() {
 		parked, err := w.client.Parked(w.ctx, 0, 0)
 		for _, e := range parked {
 			// A stray only shows that its run has ended. The tenant decides whether that run is mended.
-			if e.Error != fleet.ErrStray.Error() {
+			if e.Error != fleet.ErrStray.Error() && !isOutageOfStep(e.Error) {
 				err = errors.Join(err, w.mend(e.DefinitionID, e.ExecutionID))
 			}
 		}
@@ -247,6 +247,11 @@ func (w *world) mendParked() {
 			w.check(err)
 		}
 	}
+}
+
+// isOutageOfStep reports whether an outage has parked a run at a step that is no compensation.
+func isOutageOfStep(text string) bool {
+	return strings.HasPrefix(text, "step ") && strings.Contains(text, errOutage.Error()) && !strings.Contains(text, "#undo")
 }
 
 func (w *world) mend(definition, id string) error {

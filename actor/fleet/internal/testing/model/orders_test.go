@@ -22,7 +22,7 @@ import (
 func TestOrders(t *testing.T) {
 	testkit.Slow(t)
 	seen := make(map[string]bool)
-	for seed := range testkit.Size[uint64](3, 20) {
+	for seed := range testkit.Size[uint64](5, 20) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			harness.InMemory(t, func(t *testing.T, eng engine.Engine) {
 				s := &shop{t: t, eng: eng, book: orderBook{seen: seen}}
@@ -30,7 +30,7 @@ func TestOrders(t *testing.T) {
 			})
 		})
 	}
-	for _, sign := range []string{metParked, metOtherCode, metContinued, metRefunded} {
+	for _, sign := range []string{metParked, metOtherCode, metContinued, metOutlasted, metRefunded} {
 		if !seen[sign] && !t.Failed() {
 			t.Errorf("too little was done: %q is not among %v", sign, slices.Sorted(maps.Keys(seen)))
 		}
@@ -109,8 +109,16 @@ func (s *shop) retry() {
 	s.book.retry()
 }
 
+// backoffOfOrders uses up the default attempts at once. A step then goes on at its last pause, which ends before the next comparison.
+func backoffOfOrders(attempt int, _ error) time.Duration {
+	if attempt < 24 {
+		return time.Millisecond
+	}
+	return 20 * time.Second
+}
+
 func (s *shop) deploy() {
-	s.worker = harness.Open(s.t, s.eng, fleet.WithBackoff(func(int, error) time.Duration { return time.Millisecond }))
+	s.worker = harness.Open(s.t, s.eng, fleet.WithBackoff(backoffOfOrders))
 	if s.book.isRenamed {
 		defineOrders(s, func(p renamedParcel) parcel { return parcel{p.Way, p.ID, p.Total} })
 	} else {
@@ -151,7 +159,7 @@ func defineOrders[P any](s *shop, read func(P) parcel) {
 	})
 }
 
-// compare checks the effects, and that the status shows any order which needs a person.
+// compare checks the effects, and that the status shows any order which is held up.
 func (s *shop) compare() error {
 	if got, want := slices.Sorted(slices.Values(s.effects.All())), slices.Sorted(slices.Values(s.book.effects)); !slices.Equal(got, want) {
 		return fmt.Errorf("the effects are %q, want %q", got, want)
@@ -160,6 +168,9 @@ func (s *shop) compare() error {
 	for _, definition := range []string{"order", "ship"} {
 		status := harness.StatusOf(s.t, s.worker, definition)
 		shown += status.Parked.N + status.Stranded.Runs.N
+		for _, step := range status.FailingSteps.All() {
+			shown += step.Runs.N
+		}
 	}
 	// A run and its job may both wait for other code.
 	if open := len(s.book.open); shown < open || shown > 2*open {

@@ -26,6 +26,7 @@ const (
 	metParked    = "an outage parks an order"
 	metOtherCode = "an order waits for other code"
 	metContinued = "a retry ships a parked order"
+	metOutlasted = "a step outlasts an outage without a retry"
 	metRefunded  = "an outage uses up chosen attempts"
 )
 
@@ -33,6 +34,8 @@ type order struct {
 	id                             string
 	way                            shipping
 	isRenamed, isParked, wasParked bool
+	// isRetrying tells that its step has failed more often than the default attempts of a job.
+	isRetrying bool
 }
 
 // orderBook is the reference of TestOrders.
@@ -66,10 +69,14 @@ func (b *orderBook) settle() {
 			b.effects = append(b.effects, refund(o.id, price))
 		case !b.isDown:
 			b.seen[metContinued] = b.seen[metContinued] || o.wasParked
+			b.seen[metOutlasted] = b.seen[metOutlasted] || o.isRetrying
 			b.effects = append(b.effects, shipment(o.id, price))
 		case o.way == withOwnAttempts:
 			b.seen[metRefunded] = true
 			b.effects = append(b.effects, refund(o.id, price))
+		case o.way == inStep:
+			o.isRetrying = true
+			b.open = append(b.open, o)
 		default:
 			b.seen[metParked] = true
 			o.isParked, o.wasParked = true, true

@@ -128,7 +128,7 @@ var metamorphicFaults = []fault{
 
 // defaultFaults lose or repeat a payment after an outage or a deployment. The tests of package flow have to find them.
 var defaultFaults = []fault{
-	{"default: an outage fails a step", "../flow/execute.go", "p.Halt || p.HasDefaultAttempts", "p.Halt"},
+	{"default: an outage fails a step", "../flow/execute.go", "e.Kind == runlog.Step && p.HasDefaultAttempts", "false"},
 	{"default: an outage fails a called job", "executor/handlers/given_up_jobs.go", "!ex.def.Policy.HasDefaultAttempts", "true"},
 	{"default: a renamed input is read as zero", "format/record/payload.go", `if p.Shape == "" {`, "if true {"},
 	{"default: foreign JSON is taken for a renamed input", "format/record/payload.go", `if p.Shape == "" {`, "if false {"},
@@ -137,12 +137,12 @@ var defaultFaults = []fault{
 
 // orderFaults and deploymentFaults are some of those again, for the model and for the generated programs.
 var orderFaults = []fault{
-	{"an outage refunds an order", "../flow/execute.go", "p.Halt || p.HasDefaultAttempts", "p.Halt"},
+	{"an outage refunds an order", "../flow/execute.go", "e.Kind == runlog.Step && p.HasDefaultAttempts", "false"},
 	{"an order with a renamed field is shipped", "format/record/payload.go", `if p.Shape == "" {`, "if true {"},
 }
 
 var deploymentFaults = []fault{
-	{"metamorphic: an outage fails a step", "../flow/execute.go", "p.Halt || p.HasDefaultAttempts", "p.Halt"},
+	{"metamorphic: an outage fails a step", "../flow/execute.go", "e.Kind == runlog.Step && p.HasDefaultAttempts", "false"},
 	{"metamorphic: a renamed input is read as zero", "format/record/payload.go", `if p.Shape == "" {`, "if true {"},
 	{"metamorphic: a renamed state begins again", "../state.go", "err != nil || stored == memo", "true"},
 }

@@ -47,7 +47,7 @@ func (e *Engine) Backup(ctx context.Context, path string) error {
 		err = e.copyTo(ctx, partial)
 	}
 	if err == nil {
-		err = syncFile(partial)
+		err = finishCopy(partial)
 	}
 	if err == nil {
 		err = publish(partial, path)
@@ -141,13 +141,14 @@ func (c *conn) copyPages(uri string) error {
 	return errors.Join(err, c.db.Exec("COMMIT"))
 }
 
-// syncFile brings a file to disk, whatever the durability of the connection that wrote it. On macOS that is a full sync.
-func syncFile(path string) error {
+// finishCopy completes a copy's checksums, and brings it to disk, whatever the durability of the connection that wrote it.
+// On macOS that is a full sync.
+func finishCopy(path string) error {
 	f, err := os.OpenFile(path, os.O_RDWR, 0)
 	if err != nil {
 		return err
 	}
-	return errors.Join(f.Sync(), f.Close())
+	return errors.Join(renewChecksums(f), f.Sync(), f.Close())
 }
 
 // publish gives a complete file its name, unless there is one with that name.

@@ -209,7 +209,7 @@ func (c *conn) configure(r role) error {
 			settings = append(settings, "synchronous=FULL")
 		}
 	}
-	if r == writerRole && !c.e.memory {
+	if r == backupRole || r == writerRole && !c.e.memory {
 		// An erasure cannot find what earlier updates and deletions have left in free space.
 		settings = append(settings, "secure_delete=ON")
 	}

@@ -6,13 +6,15 @@ import (
 	"slices"
 )
 
-// databaseFile is the database file of one connection. It writes zeros in place of the unallocated space of each page.
+// databaseFile is the database file of one connection. A checkpoint writes zeros in place of the unallocated space of each page.
 //
 // That completes secure_delete. When SQLite moves rows between pages, it leaves copies in that space, and deleting a row
-// later does not overwrite them. The layout of pages is at https://www.sqlite.org/fileformat.html#b_tree_pages.
+// later does not overwrite them. SQLite's own remedy is VACUUM, which stops all writers while it copies the whole database.
+// The layout of pages is at https://www.sqlite.org/fileformat.html#b_tree_pages.
 type databaseFile struct {
 	*file
-	announced int64 // the size that a checkpoint is about to give the file
+	isCheckpointing bool  // Only then is each write one whole page.
+	announced       int64 // the size that a checkpoint is about to give the file
 }
 
 // The first byte of the b-tree pages that hold data.
@@ -31,19 +33,29 @@ func (f *databaseFile) SizeHint(size int64) error {
 	return f.file.SizeHint(size)
 }
 
-// WriteAt gets one whole page.
+func (f *databaseFile) CheckpointStart() { f.isCheckpointing = true }
+func (f *databaseFile) CheckpointDone()  { f.isCheckpointing = false }
+
 func (f *databaseFile) WriteAt(page []byte, off int64) (int, error) {
 	from, to := unallocated(page)
-	if isClean := bytes.Count(page[from:to], []byte{0}) == to-from; isClean {
+	if isClean := bytes.Count(page[from:to], []byte{0}) == to-from; isClean || !f.isCheckpointing {
 		return f.file.WriteAt(page, off)
 	}
 	size, err := f.Size()
 	if err != nil {
 		return 0, err
 	}
-	if max(size, f.announced)/int64(len(page)) < maxRecognisedPages {
-		page = slices.Clone(page) // The original is SQLite's memory.
-		clear(page[from:to])
+	if max(size, f.announced)/int64(len(page)) >= maxRecognisedPages {
+		return f.file.WriteAt(page, off)
+	}
+	_, hasChecksums, err := readHeader(f) // A checkpoint writes the header first.
+	if err != nil {
+		return 0, err
+	}
+	page = slices.Clone(page) // The original is SQLite's memory.
+	clear(page[from:to])
+	if hasChecksums {
+		renewChecksum(page)
 	}
 	return f.file.WriteAt(page, off)
 }

@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 	"math/rand/v2"
+	"os"
 	"path/filepath"
 	"strings"
 	"testing"
@@ -19,7 +20,8 @@ import (
 // The values look like the headers of b-tree pages, wherever an overflow page begins.
 func TestClearingUnallocatedSpaceKeepsAllData(t *testing.T) {
 	testkit.Slow(t)
-	for _, layout := range []string{"page_size=4096", "page_size=512", "page_size=65536", "auto_vacuum=INCREMENTAL"} {
+	const checksums = "page_size=1024"
+	for _, layout := range []string{"page_size=4096", "page_size=512", "page_size=65536", "auto_vacuum=INCREMENTAL", checksums} {
 		path := tempDB(t)
 		db, err := sqlite3.Open(path)
 		if err != nil {
@@ -27,6 +29,9 @@ func TestClearingUnallocatedSpaceKeepsAllData(t *testing.T) {
 		}
 		if err := db.Exec("PRAGMA " + layout + "; CREATE TABLE t(k INTEGER PRIMARY KEY,v TEXT); CREATE INDEX i ON t(v)"); err != nil {
 			t.Fatal(err)
+		}
+		if layout == checksums {
+			must(t, db.EnableChecksums("main"))
 		}
 		db.Close()
 		e, random, want := open(t, path, WithDurability(Normal)), rand.New(rand.NewPCG(1, 2)), make(map[int]string)
@@ -51,6 +56,66 @@ func TestClearingUnallocatedSpaceKeepsAllData(t *testing.T) {
 				t.Fatalf("%s: row %d has changed", layout, k)
 			}
 		}
+	}
+}
+
+// unevenRows is how many rows fillUnevenly writes.
+const unevenRows = 1000
+
+// fillUnevenly writes rows that grow and shrink, so that SQLite moves them between pages. Each has its own secret.
+func fillUnevenly(t *testing.T, db *sqlite3.Conn) {
+	must(t, db.Exec("CREATE TABLE t(k INTEGER PRIMARY KEY,v TEXT,padding BLOB); CREATE INDEX i ON t(v); BEGIN"))
+	random := rand.New(rand.NewPCG(1, 2))
+	for range 3 * unevenRows {
+		k := random.IntN(unevenRows)
+		must(t, db.Exec(fmt.Sprintf("REPLACE INTO t VALUES(%d,'secret-%[1]d.',zeroblob(%d))", k, random.IntN(1<<random.IntN(11)))))
+	}
+	must(t, db.Exec("COMMIT"))
+}
+
+// wantNoSpareCopies fails if a file has a secret of fillUnevenly elsewhere than in its row and its index entry. Deleting
+// the row would not reach that copy.
+func wantNoSpareCopies(t *testing.T, path string) {
+	t.Helper()
+	content, err := os.ReadFile(path)
+	must(t, err)
+	if spare := bytes.Count(content, []byte("secret-")) - 2*int(number(t, open(t, path), "SELECT count(*) FROM t")); spare != 0 {
+		t.Errorf("%s has %d spare copies", filepath.Base(path), spare)
+	}
+}
+
+func TestAFileWithChecksumsAndItsBackupAreWholeAndHaveNoSpareCopies(t *testing.T) {
+	testkit.Slow(t)
+	path := tempDB(t)
+	db, err := sqlite3.Open(fileURI(path, filesName) + "&_pragma=secure_delete(on)&_pragma=journal_mode(wal)")
+	must(t, err)
+	must(t, db.EnableChecksums("main"))
+	fillUnevenly(t, db)
+	// A backup that outgrows the cache writes its header last.
+	must(t, db.Exec("CREATE TABLE large AS SELECT zeroblob(20000000) AS v"))
+	must(t, db.Close())
+	copied := filepath.Join(t.TempDir(), "copy.db")
+	must(t, open(t, path).Backup(t.Context(), copied))
+	for _, path := range []string{path, copied} {
+		if n := number(t, open(t, path), "SELECT count(*) FROM pragma_quick_check WHERE quick_check<>'ok'"); n > 0 {
+			t.Errorf("%s has %d faults", filepath.Base(path), n)
+		}
+		wantNoSpareCopies(t, path)
+	}
+}
+
+// SQLite then writes parts of the new pages as if they were pages.
+func TestChangingThePageSizeKeepsAllData(t *testing.T) {
+	db, err := sqlite3.Open(fileURI(tempDB(t), filesName))
+	must(t, err)
+	defer db.Close()
+	const value = "CAST(replace(hex(zeroblob(3000)),'00',char(13,1,1,0,1,1,1)) AS BLOB)"
+	must(t, db.Exec("PRAGMA page_size=512; CREATE TABLE t(v); INSERT INTO t VALUES("+value+"); PRAGMA page_size=65536; VACUUM"))
+	s, _, err := db.Prepare("SELECT v=" + value + " FROM t")
+	must(t, err)
+	defer s.Close()
+	if !s.Step() || !s.ColumnBool(0) {
+		t.Error("the value has changed:", s.Err())
 	}
 }
 

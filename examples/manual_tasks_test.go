@@ -45,7 +45,7 @@ func TestManualJobInATransaction(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "app.db")
 	fleettest.RunOn(t, sqlite.File(file), func(t *testing.T, f *fleettest.Fleet) {
 		ctx := t.Context()
-		db, err := driver.Open("file:" + url.PathEscape(file) + "?_pragma=synchronous(full)&_pragma=fullfsync(on)")
+		db, err := driver.Open("file:" + url.PathEscape(file) + "?_pragma=synchronous(full)&_pragma=fullfsync(on)&_pragma=secure_delete(on)&vfs=quorate")
 		must(t, err)
 		defer db.Close()
 		_, err = db.ExecContext(ctx, "CREATE TABLE users(name TEXT CHECK(name<>'root'))")

@@ -177,7 +177,7 @@ func ExampleMethod_EnqueueTx_welcomeNewUser() {
 	}
 	defer f.Close(ctx)
 	welcome := fleet.Job(f, "welcome", func(_ context.Context, name string) (string, error) { return "Hello, " + name, nil })
-	db, err := driver.Open("file:" + url.PathEscape(file) + "?_pragma=synchronous(full)&_pragma=fullfsync(on)")
+	db, err := driver.Open("file:" + url.PathEscape(file) + "?_pragma=synchronous(full)&_pragma=fullfsync(on)&_pragma=secure_delete(on)&vfs=quorate")
 	if err != nil {
 		log.Fatal(err)
 	}

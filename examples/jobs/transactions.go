@@ -70,8 +70,8 @@ func showSignUp(ctx context.Context, f *fleet.Fleet, start func()) error {
 
 // openUsers opens the fleet's SQLite file with database/sql, and creates the application's table.
 func openUsers(ctx context.Context, path string) (*sql.DB, error) {
-	db, err := driver.Open("file:" + url.PathEscape(path) + "?_pragma=synchronous(full)&_pragma=fullfsync(on)" +
-		"&_timefmt=2006-01-02T15:04:05.000000000Z07:00")
+	db, err := driver.Open("file:" + url.PathEscape(path) + "?_pragma=synchronous(full)&_pragma=fullfsync(on)&_pragma=secure_delete(on)" +
+		"&vfs=quorate&_timefmt=2006-01-02T15:04:05.000000000Z07:00")
 	if err != nil {
 		return nil, err
 	}

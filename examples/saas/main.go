@@ -138,6 +138,6 @@ func open(where string) (engine.Source, *sql.DB, error) {
 		db, err := sql.Open("pgx", where)
 		return postgres.Server(where), db, err
 	}
-	db, err := sql.Open("sqlite3", "file:"+url.PathEscape(where)+"?_txlock=immediate&_pragma=busy_timeout(60000)&_pragma=foreign_keys(on)&_pragma=synchronous(full)&_pragma=fullfsync(on)")
+	db, err := sql.Open("sqlite3", "file:"+url.PathEscape(where)+"?_txlock=immediate&_pragma=busy_timeout(60000)&_pragma=foreign_keys(on)&_pragma=synchronous(full)&_pragma=fullfsync(on)&_pragma=secure_delete(on)&vfs=quorate")
 	return sqlite.File(where), db, err
 }

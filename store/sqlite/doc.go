@@ -53,11 +53,12 @@
 //
 // To access the same file through database/sql, use github.com/ncruces/go-sqlite3/driver:
 //
-//	db, err := driver.Open("file:fleet.db?_pragma=synchronous(full)&_pragma=fullfsync(on)" +
-//		"&_timefmt=2006-01-02T15:04:05.000000000Z07:00")
+//	db, err := driver.Open("file:fleet.db?_pragma=synchronous(full)&_pragma=fullfsync(on)&_pragma=secure_delete(on)" +
+//		"&vfs=quorate&_timefmt=2006-01-02T15:04:05.000000000Z07:00")
 //
-// The pragmas give that driver [Full] durability. _timefmt makes it write UTC times in the same
-// format as the statements of a commit.
+// The first two pragmas give that driver [Full] durability. With secure_delete and this package's
+// file system "quorate", it overwrites deleted data as the engine does, which an erasure relies on.
+// _timefmt makes it write UTC times in the same format as the statements of a commit.
 //
 // Do not open the file with github.com/mattn/go-sqlite3 or modernc.org/sqlite in the same process.
 // They use POSIX locks, which a process loses when it closes any descriptor of the file, and

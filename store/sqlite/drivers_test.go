@@ -36,7 +36,7 @@ func TestTheRecipeWritesTimesAsStepsDo(t *testing.T) {
 	path := tempDB(t)
 	e := open(t, path)
 	define(t, e, "CREATE TABLE times(at DATETIME)")
-	app, err := driver.Open("file:" + path + "?_pragma=synchronous(full)&_pragma=fullfsync(on)&_timefmt=2006-01-02T15:04:05.000000000Z07:00")
+	app, err := driver.Open("file:" + path + "?_pragma=synchronous(full)&_pragma=fullfsync(on)&_pragma=secure_delete(on)&vfs=quorate&_timefmt=2006-01-02T15:04:05.000000000Z07:00")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -11,7 +11,7 @@ import (
 	"github.com/ncruces/go-sqlite3/vfs"
 )
 
-// filesName is the name under which SQLite finds the file system below.
+// filesName is the name under which SQLite finds the file system below. The manual's connection string has it too.
 const filesName = "quorate"
 
 func init() { vfs.Register(filesName, files{vfs.Find("os").(vfs.VFSFilename)}) }

@@ -2,16 +2,22 @@ package erasure_test
 
 import (
 	"bytes"
+	"context"
 	"fmt"
 	"math/rand/v2"
+	"net/url"
 	"os"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/ncruces/go-sqlite3"
+	_ "github.com/ncruces/go-sqlite3/driver"
 
 	"github.com/quorate/quorate/actor"
+	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
 	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store"
@@ -76,6 +82,46 @@ func TestSQLiteFilesLoseTheErasedText(t *testing.T) {
 		}
 		if n := copiesIn(t, path, secret(customer)); n > 0 {
 			t.Errorf("later writes have brought the text of customer %d back %d times", customer, n)
+		}
+	}
+}
+
+// manualParameters returns those of the connection string in the manual.
+func manualParameters(t *testing.T) string {
+	t.Helper()
+	page, err := os.ReadFile("../../../../docs/engines.md")
+	must(t, err)
+	parts := regexp.MustCompile(`PathEscape\(path\) \+ "(.*)" \+\s+"(.*)"\)`).FindStringSubmatch(string(page))
+	if parts == nil {
+		t.Fatal("the manual has no connection string")
+	}
+	return parts[1] + parts[2]
+}
+
+func TestSQLiteFilesLoseInputsThatTheApplicationWrote(t *testing.T) {
+	testkit.Slow(t)
+	t.Parallel()
+	const customers = 10
+	ctx, path := t.Context(), filepath.Join(t.TempDir(), "shop.db")
+	f := open(t, harness.OpenEngine(t, sqlite.File(path, sqlite.WithDurability(sqlite.Normal))))
+	mail := fleet.Job(f, "mail", func(context.Context, note) (none, error) { return none{}, nil })
+	db := harness.OpenSQL(t, "sqlite3", "file:"+url.PathEscape(path)+manualParameters(t))
+	random := rand.New(rand.NewPCG(1, 2))
+	secret := func(customer int) string { return fmt.Sprintf("secret-of-%d.", customer) }
+	tx, err := db.BeginTx(ctx, nil)
+	must(t, err)
+	for range 1000 {
+		customer := random.IntN(customers)
+		input := note{Text: strings.Repeat(secret(customer), 1+random.IntN(1<<random.IntN(7)))}
+		_, err := mail.EnqueueTx(ctx, tx, input, fleet.Under(secret(customer)+"/"), fleet.At(time.Now().Add(time.Hour)))
+		must(t, err)
+	}
+	must(t, tx.Commit())
+
+	for customer := range customers {
+		erasePrefix(t, f, secret(customer)+"/")
+		if n := copiesIn(t, path, secret(customer)) - 1; n > 0 { // The audit log keeps the prefix.
+			t.Errorf("the files hold the text of customer %d %d times", customer, n)
 		}
 	}
 }

@@ -110,7 +110,9 @@ func (l *listBuilder) fromEdits(limit engine.Value) {
 	}
 	// The concatenation keeps SQLite from searching the executions by definition.
 	l.add(" AND p.definition_id||''=d.x AND p.quorate_list=k.y AND p.quorate_moved<=?", engine.Int(l.movedSince()-movedStep))
-	l.addFinishedBefore("p")
+	if t := l.query.FinishedBefore; !t.IsZero() {
+		l.add(" AND p.quorate_moved>0 AND p.quorate_moved<?", engine.Int(bounded(t).UnixMicro()))
+	}
 	l.addPrefixConditions("p")
 	l.add(order+" LIMIT ?)", limit)
 	if l.dialect == engine.PostgreSQL {

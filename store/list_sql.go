@@ -224,52 +224,57 @@ func (l *listBuilder) valuesOf(label Label) []engine.Value {
 
 // addRangeConditions appends the conditions for the time filters, the id prefix and the cursor.
 func (l *listBuilder) addRangeConditions(table string) {
-	moved := " AND " + table + ".quorate_moved"
-	l.addFinishedBefore(table)
+	if l.isOrderedByTime() {
+		l.addTimeRange(table)
+	} else if l.query.Cursor != "" {
+		l.addID(" AND "+l.indexedID(table)+">", l.cursorID)
+	}
+	moved := table + ".quorate_moved"
 	if t := l.query.NotMovedSince; !t.IsZero() {
 		t = bounded(t)
 		// quorate_moved can lag by movedStep. Within that margin, the time in the commit token decides.
-		l.add(moved+">0"+moved+"<? AND ("+table+".quorate_moved<? OR "+table+".commit_token<?)",
-			engine.Int(t.UnixMicro()), engine.Int(t.UnixMicro()-movedStep), engine.Text(ids.OrderedAt(t)[:12]))
+		l.add(" AND ("+moved+"<? OR "+table+".commit_token<?)", engine.Int(t.UnixMicro()-movedStep), engine.Text(ids.OrderedAt(t)[:12]))
 	}
 	if !l.query.MovedSince.IsZero() {
 		since := l.movedSince()
-		earliest := max(0, since-movedStep) // See list_edits.go for executions that finished earlier.
-		if len(l.labels) > 0 {
-			earliest = 0
-		}
 		// Early releases wrote random tokens, so one from the future is ignored.
 		token := func(micros int64) engine.Value { return engine.Text(ids.OrderedAt(time.UnixMicro(micros))[:12]) }
-		l.add(moved+">? AND ("+table+".quorate_moved>=? OR "+table+".commit_token BETWEEN ? AND ?)",
-			engine.Int(earliest), engine.Int(since), token(since), token(max(since, l.now)+movedStep))
+		l.add(" AND ("+moved+">=? OR "+table+".commit_token BETWEEN ? AND ?)", engine.Int(since), token(since), token(max(since, l.now)+movedStep))
 	}
 	l.addPrefixConditions(table)
-	id := l.indexedID(table)
-	switch {
-	case l.query.Cursor == "": // The first page starts at the beginning.
-	case l.isOrderedByTime():
-		beyond := ">"
-		if l.query.NewestFirst {
-			beyond = "<"
+}
+
+// addTimeRange appends only the tightest bound for each end of the range of quorate_moved, since SQLite's index search
+// uses only one.
+func (l *listBuilder) addTimeRange(table string) {
+	q := l.query
+	after, before := int64(math.MinInt64), int64(math.MaxInt64)
+	for _, t := range []time.Time{q.FinishedBefore, q.NotMovedSince} {
+		if !t.IsZero() {
+			after, before = 0, min(before, bounded(t).UnixMicro()) // 0 means that the time is unknown.
 		}
-		l.add(" AND ("+table+".quorate_moved,"+id+")"+beyond+"(?", engine.Int(l.cursorTime))
-		l.addID(",", l.cursorID)
-		l.add(")")
-	default:
-		l.addID(" AND "+id+">", l.cursorID)
 	}
+	if !q.MovedSince.IsZero() {
+		after = 0
+		if len(l.labels) == 0 {
+			after = max(0, l.movedSince()-movedStep) // See list_edits.go for executions that finished earlier.
+		}
+	}
+	addBound := func(operator string, micros int64, isCursorTighter bool) {
+		if q.Cursor != "" && isCursorTighter {
+			l.add(" AND ("+table+".quorate_moved,"+l.indexedID(table)+")"+operator+"(?", engine.Int(l.cursorTime))
+			l.addID(",", l.cursorID)
+			l.add(")")
+		} else if micros != math.MinInt64 && micros != math.MaxInt64 {
+			l.add(" AND "+table+".quorate_moved"+operator+"?", engine.Int(micros))
+		}
+	}
+	addBound(">", after, !q.NewestFirst && l.cursorTime > after)
+	addBound("<", before, q.NewestFirst && l.cursorTime < before)
 }
 
 // movedSince returns the query's MovedSince in microseconds. It is positive, because 0 stands for an unknown time.
 func (l *listBuilder) movedSince() int64 { return max(1, bounded(l.query.MovedSince).UnixMicro()) }
-
-// addFinishedBefore appends the condition for FinishedBefore, if the query has one.
-func (l *listBuilder) addFinishedBefore(table string) {
-	moved := " AND " + table + ".quorate_moved"
-	if t := l.query.FinishedBefore; !t.IsZero() {
-		l.add(moved+">0"+moved+"<?", engine.Int(bounded(t).UnixMicro())) // 0 means that the time is unknown.
-	}
-}
 
 // addPrefixConditions appends the conditions on the beginning of the id.
 func (l *listBuilder) addPrefixConditions(table string) {

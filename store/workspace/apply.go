@@ -305,7 +305,8 @@ func (a *applier) judge(groups []*group) (again []int) {
 		part, results = results[:n], results[n:]
 		return part
 	}
-	isStuck, isHeld := false, false
+	isStuck, areAllHeld := false, true
+	holds := make(map[Ref]string)
 	for _, g := range groups {
 		var open []int
 		if err != nil { // the next request tells
@@ -323,7 +324,7 @@ func (a *applier) judge(groups []*group) (again []int) {
 				}
 			}
 			if len(open) > 0 && a.respects(g.ref, row) {
-				isHeld = true
+				holds[g.ref] = row.hold
 			}
 		}
 		if len(open) == len(g.members) { // no duplicate: a late copy may find the log free
@@ -332,14 +333,17 @@ func (a *applier) judge(groups []*group) (again []int) {
 				a.all[at].uncertain = true
 			}
 		}
+		areAllHeld = areAllHeld && (len(open) == 0 || holds[g.ref] != "")
 		again = append(again, open...)
 	}
 	delaysOthers := a.handoff != nil && !a.stage.IsBlocked()
-	if isHeld && delaysOthers {
+	switch isHeld := len(holds) > 0; {
+	case isHeld && delaysOthers:
 		a.deferred, a.deferReason = again, errHeld
 		return nil
-	}
-	if isStuck {
+	case isHeld && areAllHeld:
+		a.s.awaitRelease(a.ctx, holds)
+	case isStuck:
 		retry.Sleep(a.ctx, holdPause())
 	}
 	return again

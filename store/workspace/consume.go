@@ -33,8 +33,8 @@ const commitInterval = 10 * time.Millisecond
 //
 // A page has up to 1,000 events or 4 MiB. A larger event has a page to itself. Pages grow until they
 // take half a second to a second longer than a single event, so a fixed cost per page does not keep
-// them small. A handler that needs more than 5 s for one event may never commit while other
-// processes run transactions on the workspace.
+// them small. A page that has lost twice to other transactions of the workspace makes them wait
+// until it is done.
 //
 // The position is the document with the kind "position" and the given name. Its value is the
 // [Envelope.Seq] of the last handled event. To handle events again, change or delete it in a

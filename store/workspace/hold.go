@@ -2,7 +2,9 @@ package workspace
 
 import (
 	"context"
+	"maps"
 	"math/rand/v2"
+	"slices"
 	"strings"
 	"sync"
 	"time"
@@ -22,21 +24,23 @@ import (
 // that have already begun lose to it.
 //
 // The holder may crash. So a hold says how long it may last, and a store that has seen
-// the same one for that long, by its own clock, ignores it. No clocks are compared.
+// the same one for that long, by its own clock, ignores it. No clocks are compared. While
+// its function runs, the holder renews the hold by adding a microsecond, which makes it a new one.
 const (
 	sqlHold       = `UPDATE quorate_ws_workspaces SET hold=?3,hold_us=?4,revision=revision+1 WHERE ` + ofWorkspace + ` AND hold IN ('',?5)`
 	sqlRecordHold = `INSERT INTO quorate_ws_commits(tenant_id,workspace_id,revision,token) SELECT tenant_id,workspace_id,revision,hold` +
 		` FROM quorate_ws_workspaces WHERE ` + ofWorkspace + ` AND hold=?3 ON CONFLICT DO NOTHING`
 	sqlForgetOldest = `DELETE FROM quorate_ws_commits WHERE ` + ofWorkspace + ` AND revision=(SELECT revision-?3 FROM quorate_ws_workspaces WHERE ` + ofWorkspace + `)`
+	sqlRenew        = `UPDATE quorate_ws_workspaces SET hold_us=hold_us+1 WHERE ` + ofWorkspace + ` AND hold=?3`
 	sqlRelease      = `UPDATE quorate_ws_workspaces SET hold='' WHERE ` + ofWorkspace + ` AND hold=?3`
 )
 
 const (
 	// conflictsBeforeHold is how often a transaction loses before it places a hold.
 	conflictsBeforeHold = 2
-	// holdTime is how long a hold may last. A run that lost may have ended at its first read, so it
-	// does not tell how long the next one needs.
-	holdTime = 5 * time.Second
+	// holdTime is how long a hold lasts unless it is renewed.
+	holdTime      = 5 * time.Second
+	renewInterval = holdTime / 3
 	// sparingPrefix begins a hold that lets appends land.
 	sparingPrefix = "~"
 )
@@ -57,9 +61,10 @@ func (s *sightings) isHeld(row snapshot) bool {
 	if row.hold == "" {
 		return false
 	}
-	since, isKnown := s.since.LoadOrStore(row.hold, time.Now())
+	key := snapshot{hold: row.hold, holdFor: row.holdFor}
+	since, isKnown := s.since.LoadOrStore(key, time.Now())
 	if !isKnown {
-		time.AfterFunc(time.Minute, func() { s.since.Delete(row.hold) })
+		time.AfterFunc(time.Minute, func() { s.since.Delete(key) })
 	}
 	return time.Since(since.(time.Time)) < row.holdFor
 }
@@ -100,9 +105,51 @@ func (s *Store) begin(ctx context.Context, ref Ref, h *holder, conflicts int, fu
 		if isFree && (!needsHold || isOwn || isMissing) {
 			return row, results[1:], nil
 		}
-		if !retry.Sleep(ctx, holdPause()) {
+		if !s.awaitRelease(ctx, map[Ref]string{ref: row.hold}) {
 			return snapshot{}, nil, &engine.Error{Op: "transact", Outcome: engine.NotApplied, Err: retry.Ended(ctx)}
 		}
+	}
+}
+
+// awaitRelease pauses until one of some holds seems to have ended, and reports false if ctx ends first. Its reads are
+// weak, so they add nothing to rqlite's log. The caller's next request checks the row, and meets any failure again.
+func (s *Store) awaitRelease(ctx context.Context, holds map[Ref]string) bool {
+	const longestPause = 250 * time.Millisecond
+	refs := slices.Collect(maps.Keys(holds))
+	var stmts []engine.Statement
+	for _, ref := range refs {
+		stmts = append(stmts, engine.Statement{SQL: sqlRow, Args: args(ref)})
+	}
+	for began := time.Now(); retry.Sleep(ctx, holdPause()+min(time.Since(began)/8, longestPause)); {
+		results, err := s.query(ctx, engine.Weak, stmts...)
+		if err != nil {
+			return true
+		}
+		for i, ref := range refs {
+			if row, err := rowOf(results[i:]); err != nil || row.hold != holds[ref] || !s.holds.isHeld(row) {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// keep renews a transaction's hold, if it has one, until ctx ends or stop is called.
+func (s *Store) keep(ctx context.Context, ref Ref, hold string) (stop func()) {
+	if hold == "" {
+		return func() {}
+	}
+	ctx, cancel := context.WithCancel(enginectx.ByIndex.Mark(ctx))
+	var renewing sync.WaitGroup
+	renewing.Go(func() {
+		for retry.Sleep(ctx, renewInterval) {
+			// If the hold expires after failures, the transaction can only lose once more.
+			_, _ = s.eng.Exec(ctx, []engine.Statement{{SQL: sqlRenew, Args: args(ref, engine.Text(hold))}})
+		}
+	})
+	return func() {
+		cancel()
+		renewing.Wait()
 	}
 }
 

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/actor"
+	"github.com/quorate/quorate/internal/base/enginectx"
 	"github.com/quorate/quorate/internal/base/faketime"
 	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store/engine"
@@ -283,6 +284,89 @@ func TestAHoldDelaysOnlyItsOwnWorkspaceInALog(t *testing.T) {
 			if out[0].Seq != int64(i+2) {
 				t.Errorf("append %d is at %d", i, out[0].Seq)
 			}
+		}
+	})
+}
+
+// logged counts the requests that are entries of rqlite's log.
+type logged struct {
+	engine.Engine
+	entries atomic.Int64
+}
+
+func (e *logged) Exec(ctx context.Context, stmts []engine.Statement) ([]engine.Result, error) {
+	e.entries.Add(1)
+	return e.Engine.Exec(ctx, stmts)
+}
+
+func (e *logged) Query(ctx context.Context, level engine.Consistency, stmts []engine.Statement) ([]engine.Result, error) {
+	if level == engine.Linearizable && !enginectx.Poll.In(ctx) {
+		e.entries.Add(1)
+	}
+	return e.Engine.Query(ctx, level, stmts)
+}
+
+func TestASlowConsumerCommitsBesideAQuickOne(t *testing.T) {
+	for _, page := range []time.Duration{6 * time.Second, 70 * time.Second} {
+		faketime.Test(t, func(t *testing.T) {
+			eng := remote{openEngine(t, "")}
+			open := func() *workspace.Store { return openStore(t, eng, workspace.WithPollInterval(time.Second)) }
+			startConsumer(t, open(), "quick", ignore)
+			startConsumer(t, open(), "slow", func(context.Context, *workspace.Tx, []workspace.Envelope) error {
+				time.Sleep(page)
+				return nil
+			})
+			producer := open()
+			for _, id := range names("e", 20) {
+				appendTo(t, producer, ref, id)
+				time.Sleep(page / 4)
+			}
+			if slow, quick := position(t, producer, "slow"), position(t, producer, "quick"); slow == 0 || quick < 16 {
+				t.Errorf("with %v for a page, the slow consumer is at %d and the quick one at %d", page, slow, quick)
+			}
+		})
+	}
+}
+
+func TestWaitingForAHoldAddsFewEntries(t *testing.T) {
+	for what, write := range map[string]func(ctx context.Context, s *workspace.Store) error{
+		"append": func(ctx context.Context, s *workspace.Store) error {
+			_, err := s.Append(ctx, ref, entry("b"))
+			return err
+		},
+		"transaction": func(ctx context.Context, s *workspace.Store) error { return transact(ctx, s, ref, nil, "b") },
+	} {
+		t.Run(what, func(t *testing.T) {
+			faketime.Test(t, func(t *testing.T) {
+				eng := &logged{Engine: remote{openEngine(t, "")}}
+				s := openStore(t, eng)
+				appendTo(t, s, ref, "a")
+				execute(t, eng, "UPDATE quorate_ws_workspaces SET hold='gone',hold_us=5000000")
+				eng.entries.Store(0)
+				must(t, write(t.Context(), s))
+				if n := eng.entries.Load(); n > 6 {
+					t.Errorf("%d entries", n)
+				}
+			})
+		})
+	}
+}
+
+// The holder's context ends, but its function goes on, like that of a frozen process.
+func TestARenewedHoldEndsSoonAfterItsLastRenewal(t *testing.T) {
+	faketime.Test(t, func(t *testing.T) {
+		eng := remote{openEngine(t, "")}
+		s, other := openStore(t, eng), openStore(t, eng)
+		ctx, cancel := context.WithTimeout(t.Context(), 20*time.Second)
+		defer cancel()
+		runs, began := 0, time.Now()
+		err := s.Transact(ctx, ref, func(_ context.Context, tx *workspace.Tx) error {
+			runs++
+			must(t, transact(t.Context(), other, ref, nil, name("e", runs)))
+			return workspace.Save(tx, "kind", "name", 1)
+		})
+		if took := time.Since(began); err == nil || runs != 3 || took < 20*time.Second || took > 26*time.Second {
+			t.Errorf("%d runs took %v: %v", runs, took, err)
 		}
 	})
 }

@@ -46,7 +46,7 @@ import (
 // [Tx.HeadSeq], a [Tx.Read] that returned fewer events than its limit, or a lookup of a missing
 // event. A consumer that reads only events that it knows to exist never conflicts with publishers.
 // After two conflicts, a transaction blocks other writers while it runs, so it makes progress
-// unless fn takes more than about 5 s.
+// however long fn takes. They go on 5 s after its process has died or ctx has ended.
 //
 // # On PostgreSQL
 //
@@ -194,6 +194,7 @@ func (s *Store) optimistic(ctx context.Context, ref Ref, fn func(context.Context
 // same revision. So what fn has seen was true at one moment after Transact began, which is
 // enough for a transaction that writes nothing.
 func (s *Store) attempt(ctx context.Context, ref Ref, base snapshot, h *holder, fn func(context.Context, *Tx) error) (done bool, err error) {
+	defer s.keep(ctx, ref, h.own)()
 	moved := false
 	t := newTx(s, ref, base)
 	t.fetch = func(ctx context.Context, stmts []engine.Statement) ([]engine.Result, error) {

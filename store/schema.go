@@ -1,6 +1,7 @@
 package store
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -333,6 +334,24 @@ func (c catalog) lacks(o object) bool {
 	return !c.has[o.name] && !comesWithTable && !putOff
 }
 
+// lostTable returns a table that the recorded version has and the database lacks, or "". An empty one in its place would
+// hide the loss of its rows.
+func (c catalog) lostTable(d engine.Dialect) string {
+	version := cmp.Or(c.version, c.markedVersion())
+	if version == 0 || version > schemaVersion {
+		return ""
+	}
+	// The version was read after the names, so only the mark shows that those are from after an upgrade.
+	isCurrent := version == schemaVersion && c.has[versionMark.name]
+	for _, o := range objectsFor(d, tableObjects) {
+		isInEveryVersion := slices.ContainsFunc(required, func(column string) bool { return strings.HasPrefix(column, o.name+".") })
+		if strings.HasPrefix(o.ddl, "CREATE TABLE ") && !c.has[o.name] && (isCurrent || isInEveryVersion) {
+			return o.name
+		}
+	}
+	return ""
+}
+
 // readNames returns those of the objects that are there.
 func (s *Store) readNames(ctx context.Context) (map[string]bool, error) {
 	objects := sqlSchemaObjects + sqlOutdatedSQLite
@@ -351,7 +370,7 @@ func (s *Store) readNames(ctx context.Context) (map[string]bool, error) {
 	return there, err
 }
 
-// readCatalog fails if another application's table is in the way, or if Citus has distributed one of ours.
+// readCatalog fails if another application's table is in the way, if one of ours is lost, or if Citus has distributed one.
 func (s *Store) readCatalog(ctx context.Context) (catalog, error) {
 	there, err := s.readNames(ctx)
 	if err != nil {
@@ -374,6 +393,9 @@ func (s *Store) readCatalog(ctx context.Context) (catalog, error) {
 		if found.version, err = s.readVersion(ctx); err != nil {
 			return catalog{}, err
 		}
+	}
+	if table := found.lostTable(s.traits.Dialect); table != "" {
+		return catalog{}, fmt.Errorf("%w: the table %s is missing: %s", ErrSchema, table, migration.LostTableHint)
 	}
 	if found.searchLater, err = s.leavesSearchIndexes(ctx, found); err != nil {
 		return catalog{}, err

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"strings"
 	"sync"
 	"sync/atomic"
 	"testing"
@@ -223,12 +224,12 @@ func TestCO15_OutageIsNotCalledAHolder(t *testing.T) {
 	})
 }
 
-func TestCO16_DroppedTablesAreMadeAgain(t *testing.T) {
+func TestCO16_ADroppedTableIsRefused(t *testing.T) {
 	bubble(t, func(f *fixture) {
 		f.acquire(f.lock("job", LockOptions{}))
 		f.foreign("DROP TABLE quorate_locks")
-		f.foreign("DROP TABLE quorate_limits")
-		p := f.provider()
-		f.ok(f.acquire(f.lockOf(p, "job", LockOptions{})).Release(f.ctx))
+		if _, err := New(f.ctx, f.tap); !errors.Is(err, engine.ErrSchema) || !strings.Contains(err.Error(), "quorate_locks") {
+			t.Errorf("got %v", err)
+		}
 	})
 }

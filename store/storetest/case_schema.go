@@ -140,6 +140,18 @@ var schemaCases = []storeCase{
 		if err := e.st.Ping(e.ctx); !errors.Is(err, store.ErrSchema) || !strings.Contains(err.Error(), "timers") {
 			e.Errorf("without a table: %v, want an unusable schema", err)
 		}
+	}},
+	{promise: "a recorded schema that lacks a table is refused by that table's name", run: func(e *env) {
+		for _, table := range []string{"executions", "quorate_journal"} {
+			e.foreign("ALTER TABLE " + table + " RENAME TO storetest_other")
+			_, err := store.New(e.ctx, e.db.Engine)
+			for _, err := range []error{err, store.Migrate(e.ctx, e.db.Engine)} {
+				if !errors.Is(err, store.ErrSchema) || !strings.Contains(err.Error(), "table "+table+" is missing") {
+					e.Fatalf("without %s: %v, want an unusable schema", table, err)
+				}
+			}
+			e.foreign("ALTER TABLE storetest_other RENAME TO " + table)
+		}
 		e.openStore(shared{e.db.Engine})
 		e.must(e.st.Ping(e.ctx))
 	}},

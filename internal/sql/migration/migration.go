@@ -29,6 +29,9 @@ const (
 // Hint says what to do about tables that a process may not create or upgrade itself.
 const Hint = `run "quorate migrate" as a user who may change the tables`
 
+// LostTableHint says what to do about a table that the recorded schema has and the database lacks.
+const LostTableHint = `it was dropped or renamed, so restore it; to go on without its rows, create it with its statements from "quorate schema"`
+
 // Component is a set of tables with a version.
 type Component struct {
 	Name string
@@ -50,7 +53,7 @@ var All = []Component{Coordination, Workspace, Rules}
 // nothing is missing, and any number of processes may call it at once. It blocks until the
 // tables are there or ctx ends.
 //
-// The error is [engine.ErrSchema] if a newer release made the tables, or if they need a change
+// The error is [engine.ErrSchema] if a newer release made the tables, if one is lost, or if they need a change
 // that the user may not make; others are the engine's.
 func (c Component) Run(ctx context.Context, eng engine.Engine) error {
 	found, err := c.standing(ctx, eng)
@@ -91,17 +94,22 @@ const (
 	unrecognised                 // no version is, and they have another shape
 )
 
-// standing fails if a newer version is on record.
+// standing fails if a newer version is on record, or if this one is and a table is missing.
 func (c Component) standing(ctx context.Context, eng engine.Engine) (standing, error) {
-	at, complete, err := look(ctx, eng, c.Name, c.DDL)
+	at, missing, err := look(ctx, eng, c.Name, c.DDL)
+	if missing != nil && at == c.Version { // Another process may have made the tables before the version was read.
+		at, missing, err = look(ctx, eng, c.Name, c.DDL)
+	}
 	switch {
 	case err != nil:
 		return outdated, fmt.Errorf("read the schema of %s: %w", c.Name, err)
 	case at > c.Version:
 		return outdated, fmt.Errorf("%w: the tables of %s have version %d, made by a newer release; this one knows up to %d", engine.ErrSchema, c.Name, at, c.Version)
-	case complete && at == c.Version:
+	case missing != nil && at == c.Version:
+		return outdated, fmt.Errorf("%w: a table of %s is missing (%v): %s", engine.ErrSchema, c.Name, missing, LostTableHint)
+	case at == c.Version:
 		return recorded, nil
-	case !complete || at > 0:
+	case missing != nil || at > 0:
 		return outdated, nil
 	}
 	switch err := c.checkShape(ctx, eng); {
@@ -157,9 +165,9 @@ func Statements(d engine.Dialect) []string {
 
 var created = regexp.MustCompile(`^CREATE TABLE IF NOT EXISTS (\w+)`)
 
-// look returns the version on record, 0 if there is none, and whether all tables are
-// there.
-func look(ctx context.Context, eng engine.Engine, component string, ddl []string) (at int, complete bool, err error) {
+// look returns the version on record, 0 if there is none, and the database's error for a table
+// that is missing.
+func look(ctx context.Context, eng engine.Engine, component string, ddl []string) (at int, missing, err error) {
 	ask := []engine.Statement{{SQL: sqlVersion, Args: []engine.Value{engine.Text(component)}}}
 	for _, sql := range ddl {
 		if m := created.FindStringSubmatch(sql); m != nil {
@@ -167,20 +175,20 @@ func look(ctx context.Context, eng engine.Engine, component string, ddl []string
 		}
 	}
 	results, err := eng.Query(ctx, engine.Linearizable, ask)
-	complete = err == nil
 	if isMissing(err) {
+		missing = err
 		results, err = eng.Query(ctx, engine.Linearizable, ask[:1])
 	}
 	if isMissing(err) {
-		return 0, false, nil // there is no record at all
+		return 0, missing, nil // there is no record at all
 	}
 	if err != nil {
-		return 0, false, err
+		return 0, nil, err
 	}
 	if len(results) == 0 || results[0].Len() != 1 {
-		return 0, false, &engine.Error{Op: "query", Outcome: engine.NotApplied, Reason: engine.ErrProtocol, Err: errors.New("the query for the schema version did not return exactly one row")}
+		return 0, nil, &engine.Error{Op: "query", Outcome: engine.NotApplied, Reason: engine.ErrProtocol, Err: errors.New("the query for the schema version did not return exactly one row")}
 	}
-	return int(query.FirstOf(results[0]).Int(0)), complete, nil
+	return int(query.FirstOf(results[0]).Int(0)), missing, nil
 }
 
 // isMissing tells a table that is not there from one that the user may not read.

@@ -187,13 +187,14 @@ func TestASchemaOfANewerReleaseIsRefusedAndLeftAlone(t *testing.T) {
 	})
 }
 
-func TestADroppedTableIsMadeAgain(t *testing.T) {
+func TestADroppedTableIsRefusedByItsName(t *testing.T) {
 	engines(t, func(t *testing.T, fresh func(t *testing.T) database) {
 		eng := fresh(t).open(t)
 		run(t, eng, 2)
 		exec(t, eng, "DROP TABLE part_log")
-		run(t, eng, 2)
-		exec(t, eng, "INSERT INTO part_log(id,seq) VALUES('a',1)")
+		if err := migrate(t.Context(), eng, "parts", 2, versions[1]); !errors.Is(err, engine.ErrSchema) || !strings.Contains(err.Error(), "part_log") {
+			t.Errorf("got %v", err)
+		}
 	})
 }
 

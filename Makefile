@@ -155,10 +155,10 @@ vuln: ## Check the dependencies for known vulnerabilities
 bench: ## Compare the asynchronous store with synchronous clients
 	$(GO) run ./bench -engine sqlite -mode sync-pool,raw-batch,actor -op commit,load -callers 1,256 -duration 1500ms
 	@command -v "$${RQLITED:-rqlited}" >/dev/null 2>&1 || echo "note: no rqlited on PATH or in RQLITED, so the nodes are simulated, and so is their distance"
-	$(GO) run ./bench -engine rqlite -node-rtt 0,20ms -limit-reads -mode bare,sync-pool,actor,channel -op commit,load -callers 1,32,256,1024 -best -duration 2s -rounds 2 -warmup 200ms
-	$(GO) run ./bench -engine rqlite -node-rtt 20ms -limit-reads -mode bare,sync-pool,actor -op ycsb-a,ycsb-b,ycsb-f -callers 256 -duration 2s -rounds 1
-	$(GO) run ./bench -engine rqlite -node-rtt 20ms -limit-reads -mode bare,sync-pool,actor,actor-try -op overload-commit,overload-load -max-batch 16 -in-flight 2 -callers 32 -duration 2s -rounds 1
-	$(GO) run ./bench -engine rqlite -node-rtt 20ms -limit-reads -mode bare,actor -op latency-commit,latency-load,latency-list -callers 64 -duration 6s -rounds 2 -warmup 700ms
+	$(GO) run ./bench -engine rqlite -node-rtt 0,20ms -mode bare,sync-pool,actor,channel -op commit,load -callers 1,32,256,1024 -best -duration 2s -rounds 2 -warmup 200ms
+	$(GO) run ./bench -engine rqlite -node-rtt 20ms -mode bare,sync-pool,actor -op ycsb-a,ycsb-b,ycsb-f -callers 256 -duration 2s -rounds 1
+	$(GO) run ./bench -engine rqlite -node-rtt 20ms -mode bare,sync-pool,actor,actor-try -op overload-commit,overload-load -max-batch 16 -in-flight 2 -callers 32 -duration 2s -rounds 1
+	$(GO) run ./bench -engine rqlite -node-rtt 20ms -mode bare,actor -op latency-commit,latency-load,latency-list -callers 64 -duration 6s -rounds 2 -warmup 700ms
 
 # ARGS=-update rewrites the table that the counts are compared with.
 .PHONY: bench-calls

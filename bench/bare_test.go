@@ -36,7 +36,7 @@ func TestBareKeepsToSixTablesBesideAStore(t *testing.T) {
 		bare.bareTarget, _ = opened.(*bareTarget)
 		return bare, err
 	}
-	code, out, errs := bench(t, quick("-engine", "rqlite", "-limit-reads", "-mode", "bare,actor", "-callers", "1,3", "-best")...)
+	code, out, errs := bench(t, quick("-engine", "rqlite", "-mode", "bare,actor", "-callers", "1,3", "-best")...)
 	if code != 0 || bare.objects != 6 || strings.Count(out, "suit it best") != 2 {
 		t.Errorf("exit status %d, %d objects: %s\n%s", code, bare.objects, errs, out)
 	}

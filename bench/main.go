@@ -74,7 +74,6 @@ type config struct {
 	db          string
 	durability  string
 	tuneNodes   bool
-	limitReads  bool
 	modes       []string
 	ops         []*op
 	shapes      []*shape.Shape
@@ -116,13 +115,12 @@ func (cfg *config) hasSharedDatabase() bool { return cfg.engine != "null" && cfg
 
 func (cfg *config) database(nodeRTT time.Duration) database.Options {
 	return database.Options{
-		Engine:     cfg.engine,
-		URL:        cfg.url,
-		Path:       cfg.db,
-		Unsynced:   cfg.durability == "normal",
-		Tuned:      cfg.tuneNodes,
-		LimitReads: cfg.limitReads,
-		NodeRTT:    nodeRTT,
+		Engine:   cfg.engine,
+		URL:      cfg.url,
+		Path:     cfg.db,
+		Unsynced: cfg.durability == "normal",
+		Tuned:    cfg.tuneNodes,
+		NodeRTT:  nodeRTT,
 	}
 }
 
@@ -171,7 +169,6 @@ func parseFlags(args []string, stderr io.Writer) (*config, error) {
 	fs.StringVar(&cfg.db, "db", "", "sqlite: `path` of the database, or :memory: (default a temporary file)")
 	fs.StringVar(&cfg.durability, "durability", "full", "sqlite: `level` of durability, full or normal")
 	fs.BoolVar(&cfg.tuneNodes, "tune-nodes", false, "rqlite: give the nodes more memory by client.WithNodeTuning, for all modes")
-	fs.BoolVar(&cfg.limitReads, "limit-reads", false, "rqlite: start the nodes with -db-max-ro-conns 4, if they have that flag")
 	modeList := fs.String("mode", "", "comma-separated `modes` of those below, or all (default all but sync and channel); bare runs only if it is named")
 	opList := fs.String("op", "commit,load", "comma-separated `operations` of those below")
 	callerList := fs.String("callers", "1,16,256", "comma-separated `numbers` of concurrent callers")
@@ -265,8 +262,8 @@ func parseFlags(args []string, stderr io.Writer) (*config, error) {
 		return nil, errors.New("-db and -durability need -engine sqlite")
 	case cfg.tuneNodes && cfg.engine != "rqlite":
 		return nil, errors.New("-tune-nodes needs -engine rqlite")
-	case (cfg.limitReads || cfg.selects(bareMode)) && !startsNodes:
-		return nil, errors.New("-limit-reads and -mode bare start nodes: they need -engine rqlite without -url")
+	case cfg.selects(bareMode) && !startsNodes:
+		return nil, errors.New("-mode bare starts nodes: it needs -engine rqlite without -url")
 	case cfg.best && (cfg.json || len(cfg.shapes) > 0):
 		return nil, errors.New("-best goes neither with -json nor with shapes")
 	case slices.Max(cfg.rtts) > 0 && cfg.engine != "postgres" && cfg.engine != "rqlite":

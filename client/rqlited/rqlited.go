@@ -52,20 +52,6 @@ func Find() (path string, ok bool) {
 	return path, true
 }
 
-// ReadLimitArgs returns the [Options.ExtraArgs] that limit a node to four concurrent reads. The
-// result is empty if the rqlited binary is too old to support the limit.
-//
-// The limit suits only a cluster whose queries are all short, because four slow ones then block every client.
-// See "Limiting concurrent reads" in docs/rqlite.md.
-func ReadLimitArgs(ctx context.Context, binary string) []string {
-	const flag = "-db-max-ro-conns"
-	help, _ := exec.CommandContext(ctx, binary, "-h").CombinedOutput() // Start reports a binary that does not run
-	if !slices.Contains(strings.Fields(string(help)), flag) {
-		return nil
-	}
-	return []string{flag, "4"}
-}
-
 // TB is the part of testing.TB that [Require] uses.
 type TB interface {
 	Helper()

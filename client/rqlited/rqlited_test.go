@@ -134,16 +134,3 @@ func TestClusterLifeCycle(t *testing.T) {
 		t.Errorf("second Close: %v", err)
 	}
 }
-
-func TestOnlyABinaryThatHasTheFlagGetsAReadLimit(t *testing.T) {
-	needShellScripts(t)
-	for help, want := range map[string]string{"-db-max-ro-conns int": "-db-max-ro-conns 4", "-fk": ""} {
-		binary := filepath.Join(t.TempDir(), "rqlited")
-		if err := os.WriteFile(binary, []byte("#!/bin/sh\necho '  "+help+"' >&2\nexit 2\n"), 0o700); err != nil {
-			t.Fatal(err)
-		}
-		if got := strings.Join(rqlited.ReadLimitArgs(t.Context(), binary), " "); got != want {
-			t.Errorf("with the help %q the arguments are %q, want %q", help, got, want)
-		}
-	}
-}

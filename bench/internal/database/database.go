@@ -17,14 +17,13 @@ import (
 
 // Options say which database to use.
 type Options struct {
-	Engine     string        // "sqlite", "postgres" or "rqlite"
-	URL        string        // of PostgreSQL, or of rqlite's nodes with commas
-	Path       string        // of the SQLite file; empty for a temporary one
-	Unsynced   bool          // SQLite's durability is normal, not full
-	Tuned      bool          // rqlite's nodes get client.WithNodeTuning
-	LimitReads bool          // the nodes that are started get rqlited.ReadLimitArgs
-	RTT        time.Duration // added to each round trip to a server
-	NodeRTT    time.Duration // between the nodes of rqlite that are started
+	Engine   string        // "sqlite", "postgres" or "rqlite"
+	URL      string        // of PostgreSQL, or of rqlite's nodes with commas
+	Path     string        // of the SQLite file; empty for a temporary one
+	Unsynced bool          // SQLite's durability is normal, not full
+	Tuned    bool          // rqlite's nodes get client.WithNodeTuning
+	RTT      time.Duration // added to each round trip to a server
+	NodeRTT  time.Duration // between the nodes of rqlite that are started
 }
 
 // Database is one that is ready. As JSON it tells another process how to connect.

@@ -20,18 +20,11 @@ func createRqlite(ctx context.Context, o Options) (*Database, error) {
 		return &Database{Options: o, About: "rqlite at -url", Where: strings.Split(o.URL, ",")}, nil
 	}
 	if binary, found := rqlited.Find(); found {
-		var args []string
-		if o.LimitReads {
-			args = rqlited.ReadLimitArgs(ctx, binary)
-		}
-		nodes, err := rqlited.Start(ctx, delay.BetweenNodes(o.NodeRTT, rqlited.Options{Binary: binary, Nodes: 3, ExtraArgs: args}))
+		nodes, err := rqlited.Start(ctx, delay.BetweenNodes(o.NodeRTT, rqlited.Options{Binary: binary, Nodes: 3}))
 		if err != nil {
 			return nil, err
 		}
 		d := &Database{Options: o, About: "rqlite, 3 nodes started on this machine", Where: nodes.URLs(), remove: nodes.Close}
-		if len(args) > 0 {
-			d.About += " with " + strings.Join(args, " ")
-		}
 		if runtime.GOOS == "linux" {
 			name := filepath.Base(binary)
 			d.Server = meter.Server{Root: os.Getpid(), Name: name[:min(len(name), 15)]} // the kernel keeps no more

@@ -2,6 +2,7 @@ package client
 
 import (
 	"context"
+	"crypto/sha256"
 	"maps"
 	"net/http"
 	"slices"
@@ -22,6 +23,7 @@ type schemaCache struct {
 	indexed    map[string]bool // the indexed expressions; copied on write
 	withRowids map[string]bool // the tables that have rowids; copied on write
 	schema     appsql.Schema
+	parsed     [sha256.Size]byte // the hash of the response from which schema was made, or zero
 	refreshed  time.Time
 	changes    int // how often this engine has changed the schema
 	// background is closed when the read of refreshSchemaBriefly ends, or is nil. Writes wait for it until patience.
@@ -110,7 +112,7 @@ func (s *schemaCache) noteChange(next appsql.Schema, err error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if err == nil {
-		s.schema = next
+		s.schema, s.parsed = next, [sha256.Size]byte{}
 	} else {
 		s.trusted = time.Time{}
 	}
@@ -170,12 +172,16 @@ func (e *Engine) readSchema(ctx context.Context) {
 		return
 	}
 	e.schema.mu.Lock()
-	changes := e.schema.changes
+	changes, parsed := e.schema.changes, e.schema.parsed
 	e.schema.mu.Unlock()
 	r, f := e.c.probe(ctx, leader, http.MethodPost, "/db/query", "level=none", schemaQuery)
 	var results []engine.Result
+	var hash [sha256.Size]byte
 	if f == nil {
 		defer r.body.release()
+		if hash = sha256.Sum256(r.body.b); hash == parsed {
+			return
+		}
 		results, f = readProbeResults(r.body.b, 2)
 	}
 	if f != nil {
@@ -197,8 +203,8 @@ func (e *Engine) readSchema(ctx context.Context) {
 	}
 	e.schema.mu.Lock()
 	defer e.schema.mu.Unlock()
-	e.schema.withRowids = withRowids
+	e.schema.withRowids, e.schema.parsed = withRowids, [sha256.Size]byte{}
 	if e.schema.changes == changes { // Otherwise the read may be older than the cache.
-		e.schema.schema = schema
+		e.schema.schema, e.schema.parsed = schema, hash
 	}
 }

@@ -86,8 +86,10 @@ func WithConfiguredNodesOnly() Option {
 // large database. SQLite drops TEMP tables when the settings change.
 //
 // A node keeps the settings until it restarts or gets a snapshot. So [Open] sends them, and the engine repeats
-// that write each minute. Open fails if the cluster refuses it. To undo the tuning, remove the option
+// that write each minute. Open fails if the user may not write. To undo the tuning, remove the option
 // from all clients and restart the nodes. By default the nodes are left as they are.
+//
+// rqlite 10.11.2 and later do not allow these settings. The engine then logs one warning, and stops sending them.
 func WithNodeTuning() Option {
 	return func(o *options) { o.tuneNodes = true }
 }

@@ -29,20 +29,31 @@ func (e *Engine) tune(ctx context.Context) error {
 	return e.send(ctx, &cl, tuning)
 }
 
-// keepTuned tunes the nodes now, and periodically until the engine is closed. It fails only if the first try fails
-// permanently.
+// keepTuned tunes the nodes now, and periodically until the engine is closed or rqlite rejects the settings. It fails
+// only if the first try fails permanently for another reason.
 func (e *Engine) keepTuned(ctx context.Context) error {
-	if err := e.tune(ctx); err != nil && !isTemporary(err) {
+	err := e.tune(ctx)
+	if err != nil && !isTemporary(err) && !isRejectedSetting(err) {
 		return err
 	}
 	e.c.running.Go(func() {
-		for e.c.sleep(e.c.lifetime, tuningInterval) {
-			if err := e.tune(e.c.lifetime); err != nil && !isTemporary(err) && e.c.lifetime.Err() == nil {
+		for !isRejectedSetting(err) {
+			if err != nil && !isTemporary(err) && e.c.lifetime.Err() == nil {
 				e.c.log.Warn("rqlite nodes cannot be tuned", "error", err)
 			}
+			if !e.c.sleep(e.c.lifetime, tuningInterval) {
+				return
+			}
+			err = e.tune(e.c.lifetime)
 		}
+		e.c.log.Warn("rqlite does not allow the settings of WithNodeTuning, so they are not sent again: remove the option", "error", causeOf(err))
 	})
 	return nil
+}
+
+func isRejectedSetting(err error) bool {
+	_, isRejected := errors.AsType[*engine.StatementError](err)
+	return isRejected
 }
 
 func isTemporary(err error) bool {

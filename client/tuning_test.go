@@ -1,12 +1,16 @@
 package client_test
 
 import (
+	"log/slog"
+	"net/http"
+	"strings"
 	"testing"
 	"testing/synctest"
 	"time"
 
 	"github.com/quorate/quorate/client"
 	"github.com/quorate/quorate/client/rqlitetest"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -61,6 +65,33 @@ func TestNodeTuningThatIsRefusedEndsTheOpening(t *testing.T) {
 		_, err := client.Open(t.Context(), c.URLs(), client.WithDialContext(c.DialContext), client.WithNodeTuning())
 		wantKinds(t, err, engine.ErrUnauthorized)
 	})
+}
+
+// rqlite 10.11.2 allows neither setting. It reports an error for each.
+func TestNodeTuningThatRqliteDoesNotAllowIsReportedOnceAndGivenUp(t *testing.T) {
+	for name, isUpgradedLater := range map[string]bool{"at the start": false, "after an upgrade": true} {
+		t.Run(name, func(t *testing.T) {
+			inBubble(t, func(t *testing.T, c *rqlitetest.Cluster, _ *client.Engine) {
+				upgrade := func() {
+					c.ResetLog()
+					c.Inject(rqlitetest.Match{Kind: rqlitetest.KindExecute},
+						rqlitetest.Respond(http.StatusOK, "application/json", `{"results":[{"error":"not authorized"},{"error":"not authorized"}]}`))
+				}
+				if !isUpgradedLater {
+					upgrade()
+				}
+				var log testkit.Buffer
+				open(t, c, client.WithNodeTuning(), client.WithLogger(slog.New(slog.NewTextHandler(&log, nil))))
+				if isUpgradedLater {
+					upgrade()
+				}
+				time.Sleep(5 * time.Minute)
+				if n := requests(c, rqlitetest.KindExecute); n != 1 || strings.Count(log.String(), "WithNodeTuning") != 1 {
+					t.Errorf("%d writes, and the log:\n%s", n, log.String())
+				}
+			})
+		})
+	}
 }
 
 func TestRealClusterIsTunedOnItsFollowersToo(t *testing.T) {

@@ -28,6 +28,7 @@ type cluster struct {
 
 	refusalLimit *heldup.RefusalLimit     // limits the concurrent parts of batches that the database has refused
 	fullness     failures.Fullness        // remembers a full disk for Engine.Trouble
+	owesWrite    atomic.Bool              // see snapshot.go
 	identity     atomic.Pointer[identity] // nil until the store is known to have an identity
 
 	attemptTimeout  time.Duration

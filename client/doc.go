@@ -81,7 +81,7 @@
 //
 // # Distant nodes
 //
-// Batches are replicated and stored in the Raft log uncompressed, which saves CPU. Allow for a larger log, and for the
+// Before rqlite 10.5.3, batches are replicated and stored in the Raft log uncompressed. Allow for a larger log, and for the
 // bandwidth that a lagging node needs to catch up. Smaller batches overlap better, so actor.WithMaxBatch(256) can raise
 // throughput slightly, at the cost of more requests.
 //
@@ -120,10 +120,12 @@
 // another. Many concurrent reads are therefore expensive, so the asynchronous store limits how many it sends at once. If the
 // nodes are far apart, allow for more CPU on the leader: reads wait for the same round of consensus and then run together.
 //
-// rqlite's flag -db-max-ro-conns limits those connections, which Quorate's own reads do not need. Slow queries can then
-// block the client's checks of the leader, so that sends fail, workers lose their leases, and a job can run twice. A node
-// forgets the limit after /db/load, so restart the nodes after a restore. Older versions lack the flag, and refuse to
-// start if you pass it.
+// Do not lower rqlite's flag -db-max-ro-conns. A few slow queries would then stall writes and the client's checks of the leader.
+//
+// # The Raft log of a cluster that is only read
+//
+// rqlite 10 shortens its log only after the database has changed. So the client whose read becomes entry 4,096, or a
+// multiple of that, inserts a token into quorate_forwarded. If its user may not write, it logs a warning instead.
 //
 // # What an error means
 //

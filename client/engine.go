@@ -231,6 +231,7 @@ func (e *Engine) send(ctx context.Context, cl *call, stmts []engine.Statement) e
 		return &engine.Error{Op: cl.op, Outcome: engine.NotApplied, Err: err}
 	}
 	r, fail := e.c.do(ctx, cl)
+	e.allowSnapshot()
 	if fail != nil {
 		return fail
 	}

@@ -26,6 +26,9 @@ var (
 	// rollbackSince is the first version that always rolls back the transaction when a statement with RETURNING fails.
 	// Older servers continue, and commit the other statements.
 	rollbackSince = version{9, 4, 2}
+
+	// skipsSnapshotsSince is the first version that takes no snapshot of an unchanged database.
+	skipsSnapshotsSince = version{10, 0, 0}
 )
 
 // String returns the version as rqlite's releases are named, such as "8.43.4".

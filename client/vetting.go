@@ -2,7 +2,6 @@ package client
 
 import (
 	"context"
-	"encoding/json"
 	"net/http"
 	"sync"
 )
@@ -83,13 +82,7 @@ func (c *cluster) logIndex(n *node) (uint64, *failure) {
 	if _, f = readProbeResults(r.body.b, 1); f != nil {
 		return 0, f
 	}
-	var parsed struct {
-		Index uint64 `json:"raft_index"`
-	}
-	if err := json.Unmarshal(r.body.b, &parsed); err != nil {
-		return 0, &failure{err: err}
-	}
-	return parsed.Index, nil
+	return logIndexIn(r.body.b), nil
 }
 
 // awaitVetting waits until the discovered nodes that respond have been vetted. Open waits for that, because vetting

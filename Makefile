@@ -7,7 +7,7 @@ GOVULNCHECK_VERSION = v1.11.0
 PLAIN_SQLITE = -gcflags=github.com/ncruces/go-sqlite3-wasm/...=-race=false
 
 # Inlining takes two fifths of the time to compile this module, and the race detector does not need it.
-NOT_INLINED = -gcflags=github.com/quorate/quorate/...=-l
+NOT_INLINED = '-gcflags=github.com/quorate/quorate/...=-l -dwarf=false'
 
 # IN_NESTED runs a command in each module within this one; users do not get their dependencies.
 # One compiles SQLite from C, which takes minutes with the optimizer. bench/peers and internal/testing/guest
@@ -33,11 +33,12 @@ SLOWEST = ./store/conformance
 # that a busy server makes it repeat. So they get the machine to themselves.
 ALONE = ^Test(LongerRuns|WeatherThroughARelay|Cost)$$
 
-# The race detector triples what a test costs. So test-race takes the fleet, the store and the engines, without the
-# operators' tools and the suites that repeat their tests with generated programs or on other engines.
-# make test races everything.
+# The race detector triples what a test costs. So test-race takes the fleet, the store and the engines, and
+# test-race-tools what operators use on them. Both leave out the CLI, and the suites that repeat their tests with
+# generated programs or on other engines. make test races everything.
 CONCURRENT = ./actor/... ./batcher ./client ./store ./store/coordination ./store/postgres ./store/sqlite ./store/workspace
-RACED = $(shell $(GO) list $(CONCURRENT) | grep -Ev '/(sim|model|metamorphic|shareddbtest|cli|commands|bounds|ops/.*)$$')
+LIST_RACED = $(GO) list $(CONCURRENT) | grep -Ev '/(sim|model|metamorphic|shareddbtest|cli|commands|bounds|ops/.*)$$'
+TOOLS = /(admin/.*|erasure|monitor|report/.*|tables)$$
 OTHER_ENGINES = /^(postgres|rqlitetest)$$|//^(postgres|rqlitetest)$$
 
 .DEFAULT_GOAL := help
@@ -88,8 +89,14 @@ test-nested: ## Test the nested modules
 test-postgres: ## Run make test with a private PostgreSQL server
 	@server=$$(.ci/postgres quick) && eval "$$server" && trap '.ci/postgres stop' EXIT && $(MAKE) test
 
+# Of the long tests, it has only the one that copies the databases of all releases.
+.PHONY: test-slow
+test-slow: ## Test the library and the examples, including the slow tests
+	$(GO) test $(EXTRA) -timeout 30m -run . $(SLOWEST) $(SHIPPED) ./internal/... ./examples/... ./bench/faults
+	QUORATE_ALL=1 $(GO) test -run '^TestDatabasesOfReleases$$' ./actor/fleet/internal/ops/transfer
+
 .PHONY: test-all
-test-all: ## Run every test, including the slow ones, at its small size
+test-all: ## Run every test, including the long ones, at its small size
 	QUORATE_ALL=1 $(GO) test $(EXTRA) -timeout 60m -skip '$(ALONE)' $(SLOWEST) ./...
 	QUORATE_ALL=1 $(GO) test $(EXTRA) -p 1 -run '$(ALONE)' ./bench/chaosfleet ./bench/cost
 
@@ -97,10 +104,16 @@ test-all: ## Run every test, including the slow ones, at its small size
 test-long: ## Run every test at its full size
 	QUORATE_LONG=1 $(MAKE) --no-print-directory test-all
 
-# A test that repeats itself for each engine runs only on SQLite.
+# A test that repeats itself for each engine runs only on SQLite, and a slow one only if it is about concurrency.
+RACE = $(GO) test -race $(PLAIN_SQLITE) $(NOT_INLINED) -timeout 30m -skip '$(OTHER_ENGINES)'
+
 .PHONY: test-race
 test-race: ## Test the fleet, the store and the engines with the race detector
-	$(GO) test -race $(PLAIN_SQLITE) $(NOT_INLINED) -timeout 30m -skip '$(OTHER_ENGINES)' $(RACED)
+	packages=$$($(LIST_RACED) | grep -Ev '$(TOOLS)') && $(RACE) $$packages
+
+.PHONY: test-race-tools
+test-race-tools: ## Test the operators' tools with the race detector
+	packages=$$($(LIST_RACED) | grep -E '$(TOOLS)') && $(RACE) $$packages
 
 .PHONY: lint
 lint: ## Run gofmt, vet, staticcheck and quoratevet
@@ -169,12 +182,7 @@ bench-calls: ## Count the requests and round trips of every public call
 peers: ## Compare jobs with River, and workflows with DBOS
 	@if [ -z "$$QUORATE_POSTGRES_URL" ] && server=$$(.ci/postgres start); then \
 		eval "$$server"; trap '.ci/postgres stop' EXIT; trap 'exit 1' INT TERM; fi; \
-	$(GO) run -C bench/peers -tags "sqlite$${RESTATE_SERVER:+,restate}$${TEMPORAL:+,temporal}" . $(ARGS)
-
-# QUORATE_POSTGRES_URL and RQLITED add those engines.
-.PHONY: bench-waits
-bench-waits: ## Compare how long slow jobs wait with River and an ideal queue
-	$(GO) run -C bench/peers ./line $(ARGS)
+	$(GO) run -C bench/peers -tags sqlite . $(ARGS)
 
 # It needs QUORATE_POSTGRES_URL. ARGS takes the flags of bench/peers.
 .PHONY: compare-jobs
@@ -185,11 +193,6 @@ compare-jobs: ## Compare the speed of jobs with the commit RELEASE
 .PHONY: cost
 cost: ## Compare allocations with the newest release
 	QUORATE_LONG=1 $(GO) test $(EXTRA) ./bench/cost -count 1 -timeout 0 -v -run '^TestCost$$' $(ARGS)
-
-# It needs rqlited. ARGS takes the flags of bench/nodes.
-.PHONY: compare-rqlite
-compare-rqlite: ## Compare the load on rqlite's nodes with the commit RELEASE
-	GO=$(GO) bench/nodes/against.sh "$(RELEASE)" $(ARGS)
 
 .PHONY: bench-once
 bench-once: ## Run each quick Go benchmark once

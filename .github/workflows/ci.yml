@@ -10,12 +10,16 @@ permissions:
   contents: read
 
 jobs:
-  run:
+  check:
+    strategy:
+      fail-fast: false
+      matrix:
+        script: [run, release]
     runs-on: ubuntu-latest
     timeout-minutes: 90
-    # .ci/run installs what it lacks from Debian, as root. Tests kill processes, whose children need an init.
+    # The scripts install what they lack from Debian, as root. Tests kill processes, whose children need an init.
     container:
-      image: golang:1.26-bookworm # .ci/run downloads Go 1.27 into the module cache, and uses both.
+      image: golang:1.26-bookworm # The scripts download Go 1.27 into the module cache, and use both.
       options: --init --shm-size=1g
     steps:
       - uses: actions/checkout@v5
@@ -28,7 +32,13 @@ jobs:
           path: |
             /go/pkg/mod
             ~/.cache/go-build
-          key: go-${{ hashFiles('**/go.sum') }}-${{ github.sha }}
-          restore-keys: go-${{ hashFiles('**/go.sum') }}-
+          key: go-${{ matrix.script }}-${{ hashFiles('**/go.sum') }}-${{ github.sha }}
+          restore-keys: go-${{ matrix.script }}-${{ hashFiles('**/go.sum') }}-
       - run: go clean -testcache # Only builds are reused: every test runs again.
-      - run: .ci/run
+      - run: .ci/${{ matrix.script }}
+      - uses: actions/upload-artifact@v4
+        if: failure()
+        with:
+          name: logs-${{ matrix.script }}
+          path: .ci/logs
+          include-hidden-files: true

@@ -60,7 +60,7 @@ func consume(ctx context.Context, s *workspace.Store, consumer string, limit int
 
 // TestEL08_AConsumerGetsOnHoweverBusyThePublisherIs has one publisher append without a pause.
 func TestEL08_AConsumerGetsOnHoweverBusyThePublisherIs(t *testing.T) {
-	testkit.Slow(t)
+	testkit.SlowConcurrent(t)
 	for what, c := range map[string]struct {
 		limit     int
 		work      time.Duration

@@ -151,7 +151,7 @@ func TestChildThatCannotReadItsInputStaysParked(t *testing.T) {
 }
 
 func TestOutageOfALoserParksNothing(t *testing.T) {
-	testkit.Slow(t)
+	testkit.SlowConcurrent(t)
 	fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {
 		var s service
 		w := flow.Define(f.Fleet, "w", func(r *flow.Run, _ string) (string, error) {

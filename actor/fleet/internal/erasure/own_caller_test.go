@@ -120,7 +120,7 @@ func TestDirectCallThatErasesItselfLeavesNothing(t *testing.T) {
 }
 
 func TestCallersThatEraseEachOtherTakeAll(t *testing.T) {
-	testkit.Slow(t)
+	testkit.SlowConcurrent(t)
 	harness.InMemory(t, func(t *testing.T, eng engine.Engine) {
 		f := newForgetting(t, eng)
 		f.start(t, "step", "c7/forget/1")

@@ -40,7 +40,7 @@ func wantOrder(t *testing.T, order *fleet.Method[struct{}, string], want string,
 }
 
 func TestATimerBeatsAStepThatKeepsFailing(t *testing.T) {
-	testkit.Slow(t)
+	testkit.SlowConcurrent(t)
 	fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {
 		var c carrier
 		order := flow.Define(f.Fleet, "order", func(r *flow.Run, _ struct{}) (string, error) {

@@ -6,6 +6,7 @@ import (
 	"encoding/hex"
 	"errors"
 	"fmt"
+	"reflect"
 	"slices"
 	"time"
 
@@ -19,6 +20,7 @@ import (
 	"github.com/quorate/quorate/internal/base/ids"
 	"github.com/quorate/quorate/internal/base/retry"
 	"github.com/quorate/quorate/internal/json/jsontext"
+	"github.com/quorate/quorate/internal/json/statejson"
 	"github.com/quorate/quorate/internal/json/strictjson"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
@@ -238,7 +240,7 @@ func decodeResult(r replies.Result, reply any) error {
 		return withOutcome(fmt.Errorf("%w: the reply: %v", store.ErrInvalidData, err), store.ErrOutcomeUnknown)
 	}
 	for key, text := range jsontext.Parts(answer.Raw()) {
-		if known, err := decodeVerdict(replies.Verdict(jsontext.Unquote(key)), text, reply); known {
+		if known, err := decodeVerdict(replies.Verdict(jsontext.Unquote(key)), text, replies.ShapeIn(answer), reply); known {
 			return err
 		}
 	}
@@ -246,10 +248,14 @@ func decodeResult(r replies.Result, reply any) error {
 }
 
 // decodeVerdict sets reply, or returns the call's error.
-func decodeVerdict(v replies.Verdict, text string, reply any) (known bool, err error) {
+func decodeVerdict(v replies.Verdict, text string, shape statejson.Shape, reply any) (known bool, err error) {
 	switch v {
 	case replies.CallReplied:
-		if err := strictjson.Unmarshal(text, reply); err != nil {
+		err := shape.Check(text, reflect.TypeOf(reply).Elem())
+		if err == nil {
+			err = strictjson.Unmarshal(text, reply)
+		}
+		if err != nil {
 			return true, withOutcome(fmt.Errorf("the reply does not fit the caller's type: %w", err), engine.ErrApplied)
 		}
 		return true, nil

@@ -30,9 +30,9 @@ import (
 //
 // A checkpoint's name can have up to 200 bytes. A result can have up to 1 MiB of JSON, and must decode back to the
 // same value. One event can have up to 10,000 checkpoints, with a total of 16 MiB. Memo returns a [Permanent] error
-// if a limit is exceeded, a name is reused, a stored result cannot be decoded into T, or a field seems renamed. In
-// the last two cases the work is parked even if a run waits for it, so that corrected code can continue it. But
-// [WithoutParking] and [OnFailure] treat those errors like any permanent one.
+// if a limit is exceeded, a name is reused, a stored result cannot be decoded into T, or a field may have been renamed
+// (see [Job]). In the last two cases the work is parked even if a run waits for it, so that corrected code
+// can continue it. But [WithoutParking] and [OnFailure] treat those errors like any permanent one.
 //
 // If Memo fails because the database is unreachable and the handler returns that error, the attempt is not
 // counted.
@@ -71,7 +71,7 @@ func Memo[T any](ctx context.Context, name string, do func(ctx context.Context, 
 			return zero, invoke.CheckpointError(name, err)
 		}
 	}
-	return invoke.DecodeCheckpoint[T](name, stored) // also the first time, so that all attempts see the same
+	return invoke.DecodeCheckpoint[T](ctx, name, stored) // also the first time, so that all attempts see the same
 }
 
 // Progress stores a cursor that records how far a job or handler has got, replacing the previous cursor of
@@ -144,7 +144,7 @@ func Recall[T any](ctx context.Context, name string) (value T, found bool, err e
 	if !found {
 		return value, false, nil
 	}
-	value, err = invoke.DecodeCheckpoint[T](name, stored)
+	value, err = invoke.DecodeCheckpoint[T](ctx, name, stored)
 	return value, err == nil, err
 }
 

@@ -3,6 +3,7 @@ package fleet
 import (
 	"context"
 	"fmt"
+	"reflect"
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
@@ -27,19 +28,25 @@ func Debounce[In any](f *Fleet, name string, quiet time.Duration, run func(ctx c
 	d := Define[store.Object](f, name, append([]Option{WithReuse()}, opts...)...)
 	OnTimer(d, "quiet", func(ctx context.Context, s *Step[store.Object]) error {
 		var last In
-		if err := checkNames(record.KeptPayload(s.to.Commit.Execution), &last); err != nil {
+		kept := record.KeptPayload(s.to.Commit.Execution)
+		kept.Accepted = record.AcceptedIn(&s.to.Event)
+		if err := checkNames(kept, &last); err != nil {
 			return err
 		}
-		if err := unpackInput(s.State, &last); err != nil {
+		if err := unpackInput(kept, &last); err != nil {
 			return Permanent(fmt.Errorf("the last payload: %w", err))
 		}
 		s.Finish(record.Done)
 		return run(ctx, last)
 	})
-	return OnCall(d, Start, func(_ context.Context, s *Step[store.Object], _ In) (struct{}, error) {
-		s.State = s.to.Event.Data
-		record.KeepPayload(s.to.Commit.Execution, record.PayloadOf(&s.to.Event))
+	return OnCall(d, Start, func(_ context.Context, s *Step[store.Object], in In) (_ struct{}, err error) {
+		p := record.PayloadOf(&s.to.Event)
+		if p.Accepted != "" && p.Shape.Check(record.Unpack(p.Data), reflect.TypeFor[In]()) != nil { // or the timer would wait too
+			p, err = packPayload(in)
+		}
+		s.State = p.Data
+		record.KeepPayload(s.to.Commit.Execution, p)
 		s.to.Postpone("quiet", quiet)
-		return struct{}{}, nil
+		return struct{}{}, err
 	}, unwrapped)
 }

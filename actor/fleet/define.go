@@ -260,9 +260,8 @@ func (f *Fleet) define(d *definition) *definition {
 // returns an error, they are discarded and the event is retried with backoff. Return [Permanent] to stop the
 // retries, or [Again] to snooze the event.
 //
-// If the event's data has fields that E does not declare, they are ignored. But if a Go struct has written the data
-// and a field seems renamed, the event waits for a program whose type fits, as a [Job] does. If E declares none of the
-// fields of any other JSON, the handler receives the zero value, and each process logs a warning.
+// If the event's data has fields that E does not declare, they are ignored. But if a Go struct has written the data, and
+// E also has a field which that struct lacked, the event waits for a program whose type fits, as a [Job] does.
 //
 // Data that cannot be decoded into E causes a Permanent error, so that bad input does not block the
 // execution. When you change an event's type incompatibly, give the event a new kind.
@@ -270,10 +269,9 @@ func (f *Fleet) define(d *definition) *definition {
 // On panics if handle is nil, the kind already has a handler, or [Fleet.Run] is running.
 func On[S, E any](d *Definition[S], kind string, handle func(ctx context.Context, s *Step[S], event E) error, opts ...Option) {
 	mustHaveFunction(d.d.name, handle != nil)
-	read := d.f.newPayloadReader(d.d, decode)
 	d.on(kind, opts, func(ctx context.Context, s *Step[S]) error {
 		var e E
-		if err := read(&s.to.Event, &e); err != nil {
+		if err := readEvent(&s.to.Event, &e, decode); err != nil {
 			return err
 		}
 		return handle(ctx, s, e)

@@ -1,6 +1,7 @@
 package fleet
 
 import (
+	"cmp"
 	"context"
 	"time"
 
@@ -86,7 +87,12 @@ func (f *Fleet) Jobs(ctx context.Context, q JobQuery) (JobPage, error) {
 	}
 	found, err := read(ctx, f.store.Sync(), q.list())
 	page := JobPage{Next: found.Next}
+	var stranded joblist.Stranded
 	for _, row := range found.Rows {
+		if row.State == jobrows.Running && err == nil {
+			err = stranded.Mark(ctx, f.store.Sync(), &row)
+		}
+		row.Error = cmp.Or(row.AwaitedCode, row.Error)
 		page.Jobs = append(page.Jobs, ListedJob{
 			ID:         row.ID,
 			Definition: row.Definition,

@@ -3,6 +3,7 @@ package fleet
 import (
 	"context"
 	"fmt"
+	"reflect"
 	"strings"
 
 	"github.com/quorate/quorate/actor"
@@ -51,10 +52,9 @@ func newAddress(f *Fleet, definition, kind string) address {
 func OnCall[S, In, Out any](d *Definition[S], kind string, handle func(ctx context.Context, s *Step[S], in In) (Out, error), opts ...Option) *Method[In, Out] {
 	mustHaveFunction(d.d.name, handle != nil)
 	m := NewMethod[In, Out](d.f, d.d.name, kind)
-	read := d.f.newPayloadReader(d.d, unpack)
 	d.on(kind, opts, func(ctx context.Context, s *Step[S]) error {
 		var in In
-		if err := read(&s.to.Event, &in); err != nil {
+		if err := readEvent(&s.to.Event, &in, unpack); err != nil {
 			return err
 		}
 		out, err := handle(ctx, s, in)
@@ -83,11 +83,18 @@ func OnCall[S, In, Out any](d *Definition[S], kind string, handle func(ctx conte
 //
 // # Changing the input type
 //
-// You may add and remove fields of In. If a field of a waiting job's input seems to have been renamed, the job waits
-// for a program whose type fits, without using attempts, and [Fleet.Status] reports it. A field seems renamed if the
-// stored value of a field that is gone would fit a new field, or if a struct has none of its stored fields. If the two
-// fields are unrelated, keep the old one until those jobs are done. An input with data in an unexported field is
-// refused when it is enqueued.
+// You may add or remove fields of In. But a stored value is not used if decoding drops stored data and the type has a
+// field that the writer's type lacked, because a field may have been renamed or moved. A zero value does not count as
+// data. The job then waits for a program whose type fits, without using attempts, and [Fleet.Jobs] and [Fleet.Status]
+// say why. There are three cures:
+//
+//   - If a field was renamed or moved, restore it.
+//   - If the new field is unrelated, tag it with `quorate:"new"`. On an embedded struct, the tag covers all its fields.
+//   - Retry the job with [Fleet.RetryJobs], which accepts the loss of the fields that the error names.
+//
+// The rule also holds for events, states, checkpoints, results, replies, stream entries, and what a workflow stores.
+// Where no work waits, as in [Method.Load] or for the reply to a call, the reader gets an error. An input with data in an
+// unexported field is refused when it is enqueued.
 //
 // JSON that no Go struct has written, such as a map or the input of quorate_send, may lack fields and have unknown
 // keys. So may an input that release 0.12 or earlier has enqueued. Rather than run with an empty input, such a job
@@ -99,12 +106,11 @@ func OnCall[S, In, Out any](d *Definition[S], kind string, handle func(ctx conte
 //
 // A field of In counts as required unless it is a pointer or an interface, or is tagged omitempty or omitzero. If no
 // stored value would fit a required field, the job runs with the zero value, because it may no longer need the data.
-// Each process logs a warning once per distinct set of ignored fields, for up to 16 sets.
 func Job[In, Out any](f *Fleet, name string, run func(ctx context.Context, in In) (Out, error), opts ...Option) *Method[In, Out] {
 	mustHaveFunction(name, run != nil)
-	job := f.defineJob(name, opts, func(ctx context.Context, start *store.Event, read payloadReader) (any, error) {
+	job := f.defineJob(name, opts, func(ctx context.Context, start *store.Event) (any, error) {
 		var in In
-		if err := read(start, &in); err != nil {
+		if err := readEvent(start, &in, unpackInput); err != nil {
 			return nil, err
 		}
 		return run(ctx, in)
@@ -115,13 +121,12 @@ func Job[In, Out any](f *Fleet, name string, run func(ctx context.Context, in In
 }
 
 // jobFunc decodes a job's input from its start event, and calls the application's function.
-type jobFunc func(ctx context.Context, start *store.Event, read payloadReader) (result any, err error)
+type jobFunc func(ctx context.Context, start *store.Event) (result any, err error)
 
 func (f *Fleet) defineJob(name string, opts []Option, run jobFunc) *Definition[store.Object] {
 	d := Define[store.Object](f, name, append([]Option{WithReuse(), func(o *options) { o.job = true }}, opts...)...)
-	read := f.newPayloadReader(d.d, unpack)
 	d.on(Start, nil, func(ctx context.Context, s *Step[store.Object]) error {
-		result, err := run(ctx, &s.to.Event, read)
+		result, err := run(ctx, &s.to.Event)
 		if err != nil {
 			return err
 		}
@@ -133,6 +138,7 @@ func (f *Fleet) defineJob(name string, opts []Option, run jobFunc) *Definition[s
 		if s.to.Commit.Execution.ParentID != "" {
 			s.Result(s.State)
 		}
+		record.ResultMark.Set(s.to.Commit.Execution, packed.Shape)
 		s.to.EndJob()
 		return s.to.Reply(result)
 	})
@@ -153,10 +159,11 @@ func OnJobFailure[In, Out any](job *Method[In, Out], handle func(ctx context.Con
 	mustHaveFunction(job.job.d.name, handle != nil)
 	OnFailure(job.job, func(ctx context.Context, s *Step[store.Object], failure Failure) error {
 		var in In
-		if err := checkNames(record.PayloadOf(&s.to.Event), &in); err != nil {
+		input := record.PayloadOf(&s.to.Event)
+		if err := checkNames(input, &in); err != nil {
 			return err
 		}
-		if unpackInput(failure.Data, &in) != nil {
+		if unpackInput(input, &in) != nil {
 			return failure
 		}
 		s.Fail(failure)
@@ -200,7 +207,10 @@ func (a *address) load(ctx context.Context, id string, result any) (*store.Execu
 	x, err := a.Fleet.queued.LatestStarted(ctx, a.Definition, id)
 	_, expectsNothing := result.(*struct{})
 	if err == nil && x.Status == store.StatusDone && !expectsNothing {
-		err = unpack(x.Context, result)
+		err = record.ResultMark.Of(x).Check(record.Unpack(x.Context), reflect.TypeOf(result).Elem())
+		if err == nil {
+			err = unpack(record.Payload{Data: x.Context}, result)
+		}
 	}
 	return x, err
 }

@@ -55,6 +55,9 @@ func (d *Definition[S]) readState(s *effects.Step, state *S) (stored string, err
 		return "", err
 	}
 	stored, err = d.decodeState(s.Commit.Execution, *s.Memo, state)
+	if err != nil && record.AcceptedIn(&s.Event).Covers(err) {
+		return "{}", nil // The unknown fields go, or the next event would wait again.
+	}
 	if err != nil && stored != "{}" { // otherwise the type is at fault, not another program
 		err = fmt.Errorf("%w: %w", statejson.ErrMismatch, err)
 	}
@@ -93,11 +96,11 @@ func stateError(err error) error {
 	return fault.Mismatch(err)
 }
 
-// decode sets v to what an object holds. An Object is taken as it is.
-func decode(o store.Object, v any) error {
+// decode sets v to what a payload holds. An Object is taken as it is.
+func decode(p record.Payload, v any) error {
 	if raw, ok := v.(*store.Object); ok {
-		*raw = o
+		*raw = p.Data
 		return nil
 	}
-	return strictjson.Unmarshal(o.Raw(), v)
+	return strictjson.Unmarshal(p.Data.Raw(), v)
 }

@@ -86,4 +86,7 @@ func (s step) Cancel(outcome string) { s.to.End(store.StatusCancelled, outcome, 
 
 // Result sets the value that the parent receives when this execution ends, whether in this step or a later
 // one. v must encode to a JSON object.
-func (s step) Result(v any) { s.to.Result(v) }
+func (s step) Result(v any) {
+	s.to.Result(v)
+	record.ResultMark.Set(s.to.Commit.Execution, record.ShapeOf(v))
+}

@@ -100,17 +100,18 @@ func Answer[In, Out any](r *Run, question *fleet.Method[In, Out], timeout time.D
 		o.Due = r.dueAfter(timeout)
 	}
 	o.to.Kind = name
-	o.decide = func(payload record.Payload) (json.RawMessage, error) {
-		input := record.Unpack(payload.Data)
+	o.decide = func(e turn.Event) (reply turn.Input, _ error) {
+		input := record.Unpack(e.Event.Data)
 		in, err := decode[In](input)
-		if err = cmp.Or(checkSize(len(input)), err, payload.CheckNames(reflect.TypeFor[In]())); err != nil {
-			return nil, err
+		if err = cmp.Or(checkSize(len(input)), err, checkNames(e, reflect.TypeFor[In]())); err != nil {
+			return reply, err
 		}
 		out, err := decide(in)
 		if err != nil {
-			return nil, err
+			return reply, err
 		}
-		return encode(out)
+		text, err := encode(out)
+		return turn.Input{JSON: text, Shape: record.ShapeOf(out)}, err
 	}
 	return (&Future[In]{o}).Await()
 }
@@ -183,9 +184,9 @@ func (m *machine) hasAsked(question string) bool {
 // continues to its next wait.
 func (m *machine) offer(answer *operation, e turn.Event) error {
 	input := json.RawMessage(record.Unpack(e.Event.Data))
-	var reply json.RawMessage
+	var reply turn.Input
 	err := fault.Safely(func() (err error) {
-		reply, err = answer.decide(record.PayloadOf(&e.Event))
+		reply, err = answer.decide(e)
 		return err
 	})
 	if m.misused.Load() {

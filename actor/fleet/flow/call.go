@@ -15,6 +15,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/actor/fleet/internal/format/runlog"
 	"github.com/quorate/quorate/internal/base/hidden"
+	"github.com/quorate/quorate/store"
 )
 
 // Call calls a method of another execution: a handler, a job, a workflow or a [Question]. The call is sent once, with
@@ -185,6 +186,8 @@ func (m *machine) endCall(call *runlog.Entry, r replies.Result) {
 	call.Order = m.log.nextOrder()
 	switch {
 	case err == nil || hidden.Of(m.fleet).DecodeReply(r, new(struct{})) == nil:
+		data, _ := store.ParseObject(r.Text) // DecodeReply has parsed it.
+		call.Shape = replies.ShapeIn(data)
 		m.log.succeed(call, value)
 	case m.isClosing() && (errors.Is(err, fleet.ErrDiscarded) || errors.Is(err, ErrCancelled)):
 		m.log.end(call, runlog.Cancelled)

@@ -147,7 +147,7 @@ var codeChanges = map[string][][3]string{
 	"removing or reordering steps":  {{"a b c w d | c a w d", "a b c d", "done"}, {"*a,b | *b,a", "a b b a", "waits"}},
 	"adding a step":                 {{"a w | b a w", "a b", "done"}, {"*a | *b,a | *b,a", "a b b a", "done"}, {"~a a w | !b ~a a w", "a ~a", "failed"}},
 	"adding a sleep":                {{"a w | %b @c a w", "a c", "done"}},
-	"renaming a field":              {{"$a w | $a=renamed w", "", "parked: .Cents but no Amount"}, {"$a w | $a=other w", "", "parked: .none of its fields"}},
+	"renaming a field":              {{"$a w | $a=renamed w", "", "parked: .Cents but no Amount"}, {"$a w | $a=other w", "", "parked: .but no"}},
 	"changing a step's kind":        {{"a w | %a w", "a", `parked: .sleep "a"`}},
 	"removing an `Undo`":            {{"~a a w !b | a w !b", "a", `parked: ."a#undo"`}},
 	"adding a step above an `Undo`": {{"a ~a w | !b=result a ~a w", "a", `parked: ."a#undo"`}, {"a ~a w | !b a ~a w", "a ~a", "failed"}},

@@ -2,7 +2,6 @@ package flow
 
 import (
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"slices"
@@ -84,14 +83,9 @@ type Finding struct {
 //
 // # Renamed fields
 //
-// A run waits or is parked if a field of its input, of a message or of a result seems to have been renamed. JSON that
-// no Go struct has written may lack fields and have unknown keys, so it is checked only from the run's first read of it.
-//
-// If you remove one field of a stored value and add another of the same type, Quorate treats the change as a rename,
-// and stops the affected runs. If it is not a rename, keep the old field until those runs have ended. In a result, you
-// may instead add omitzero to the new field's JSON tag, if at least one of the old fields remains. An input, a message
-// or a child's result may hold extra fields that your type lacked when the run first read the value. These are never
-// mistaken for renamed fields.
+// A run waits or is parked if a field of its input, of a message, of a result or of an error may have been renamed: see
+// [fleet.Job] for the rule and its cures. JSON that no Go struct has written is checked only from the run's first read of
+// it, and only for a dropped value that would fit a new field.
 func Check[In, Out any](ctx context.Context, workflow *fleet.Method[In, Out]) (findings []Finding, err error) {
 	if workflow == nil {
 		return nil, errNoWorkflow
@@ -117,7 +111,7 @@ func Check[In, Out any](ctx context.Context, workflow *fleet.Method[In, Out]) (f
 			}
 			if start := starts[it.ID]; start != nil && start.First.Event.Kind == fleet.Start {
 				found = Finding{ID: it.ID}
-				_, found.Err = w.inputOf(&start.First.Event)
+				_, found.Err = w.inputOf(turn.Event{InboxEntry: start.First})
 			}
 			if found.Err != nil || len(found.Anew) > 0 {
 				findings = append(findings, found)
@@ -254,8 +248,8 @@ func (t idleTurn) parts() turn.Turn {
 func (t idleTurn) Ask(key string, add func(*effects.Step)) error {
 	return t.step.Aside(key).Checked(add)
 }
-func (t idleTurn) CheckID(id string) error  { return t.step.CheckID(id) }
-func (idleTurn) Show(json.RawMessage) error { return nil }
-func (idleTurn) CancelChild(string)         {}
-func (idleTurn) HasSQLOfStep() bool         { return false }
-func (idleTurn) Warn(string, error)         {}
+func (t idleTurn) CheckID(id string) error { return t.step.CheckID(id) }
+func (idleTurn) Show(turn.Input) error     { return nil }
+func (idleTurn) CancelChild(string)        {}
+func (idleTurn) HasSQLOfStep() bool        { return false }
+func (idleTurn) Warn(string, error)        {}

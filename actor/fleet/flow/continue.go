@@ -20,7 +20,7 @@ import (
 func (r *Run) ContinueAsNew(in any) error {
 	input, err := encodeAny(in)
 	if err == nil {
-		err = r.m.accepts(input)
+		err = r.m.accepts(turn.Input{JSON: input})
 	}
 	// A closing run does not continue, so a bad input must not park it.
 	if !r.dry && !r.m.isClosing() {

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/quorate/quorate/actor"
+	"github.com/quorate/quorate/actor/fleet/internal/executor/turn"
 	"github.com/quorate/quorate/actor/fleet/internal/format/runlog"
 )
 
@@ -201,7 +202,7 @@ func (m *machine) finish() error {
 	if err := m.strayUnread(); err != nil {
 		return err
 	}
-	return m.turn.Journal.Finish(m.lastHeader(), m.takeChanged(), m.run.result)
+	return m.turn.Journal.Finish(m.lastHeader(), m.takeChanged(), turn.Input{JSON: m.run.result, Shape: m.resultShape})
 }
 
 // mayRepeat reports whether the named step can run again without invalidating the journal. The step must have failed or

@@ -68,7 +68,13 @@ func (e *storedError) As(target any) bool {
 	if !isCalledBy((*Run).call) || !r.executing.Load() || r.unwinding {
 		return false
 	}
-	if err := e.seen.Misfit(t); err != nil {
+	if err := e.seen.Misfit(t); r.m.accepted.Covers(err) {
+		e.seen = e.seen.Converted(t)
+		if !r.dry {
+			e.of.Error = e.of.Error.Converted(t)
+			r.m.log.touch(e.of.Entry)
+		}
+	} else if err != nil {
 		r.requireFit(e.of.Kind, e.of.Name, fmt.Errorf("its error: %w", err))
 	}
 	if !r.dry && e.seen.HasLost(t) {

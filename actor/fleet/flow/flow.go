@@ -32,10 +32,11 @@ type workflow struct {
 	process *process.Process
 	build   string                                       // identifies this program: see build.go
 	policy  func([]fleet.Option) (attempt.Policy, error) // resolves a step's options
-	accepts func(input json.RawMessage) error            // returns why a text cannot be the input, or nil
+	accepts func(input turn.Input) error                 // returns why a text cannot be the input, or nil
 	run     func(r *Run, input *runlog.Entry) (json.RawMessage, error)
 
 	inputType   reflect.Type
+	resultShape statejson.Shape
 	sameResult  func(a, b json.RawMessage) bool // whether two results decode to the same value
 	seenMarkers markerSet
 }
@@ -80,6 +81,7 @@ func Define[In, Out any](f *fleet.Fleet, name string, run func(r *Run, in In) (O
 		return result, nil
 	}}
 	w.inputType, w.sameResult = reflect.TypeFor[In](), decodeAlike[Out]
+	w.resultShape = statejson.ShapeOf(reflect.TypeFor[Out]())
 	w.Settings, w.policy = hidden.Of(f).DefineWorkflow(name, opts, w.takeTurn)
 	w.MaxSteps, w.MaxBytes = cmp.Or(w.MaxSteps, 10_000), cmp.Or(w.MaxBytes, 16<<20)
 	if w.Versions == nil {
@@ -159,41 +161,57 @@ func checkDecodes[T any](text json.RawMessage) error {
 	return err
 }
 
-// checkStartInput returns why a text cannot be the input of a run, or nil. It refuses a text that does not decode, and
-// also a text whose fields have other names, which would start the run with zero values.
-func checkStartInput[T any](text json.RawMessage) error {
-	return cmp.Or(checkDecodes[T](text), statejson.CheckKnown(string(text), reflect.TypeFor[T]()))
+// checkStartInput returns why a value cannot be the input of a run, or nil. It refuses a text that does not decode, and
+// also JSON of an unknown writer that would leave the input empty.
+func checkStartInput[T any](input turn.Input) error {
+	if err := checkDecodes[T](input.JSON); err != nil || input.Shape != "" {
+		return err
+	}
+	return statejson.CheckKnown(string(input.JSON), reflect.TypeFor[T]())
 }
 
-// read decodes an entry's value, and returns an error if a field seems to have been renamed since the value was stored.
+// read decodes an entry's value, and returns an error if a field may have been renamed since the value was stored.
 //
-// A step's result was written by the workflow's own type, so its text shows which fields that type had. So does a typed
-// payload, whose entry has a [runlog.Entry.Shape] from the beginning. Any other value from outside the run may
-// never have had the type's fields. So the first read of such a value records the type's fields in the entry, for later
-// reads to compare, and only warns of a mismatch. The exception is the result of a child or call, which is an error if
-// [statejson.CheckKnown] refuses it.
+// A step's result was written by the workflow's own type, and a typed value has a [runlog.Entry.Shape] from the
+// beginning. Any other value from outside the run may never have had the type's fields. So the first read of such a
+// value records the type's fields in the entry, for later reads to compare, and only warns of a mismatch. The exception
+// is the result of a child or call, which is an error if [statejson.CheckKnown] refuses it.
 func read[T any](r *Run, e *runlog.Entry) (value T, err error) {
-	t, text := reflect.TypeFor[T](), string(e.Value)
-	if value, err = decode[T](text); err != nil || !statejson.HasFields(t) {
+	if value, err = decode[T](string(e.Value)); err != nil {
 		return value, err
 	}
-	from := statejson.Origin{Shape: e.Shape, Declared: e.Declared, IsResult: e.Kind == runlog.Step || isRequest(e)}
-	renamed := statejson.CheckRenamed(text, t, from)
+	return value, r.checkFields(e, reflect.TypeFor[T]())
+}
+
+func (r *Run) checkFields(e *runlog.Entry, t reflect.Type) (err error) {
+	if !statejson.HasFields(t) {
+		return nil
+	}
+	text := string(e.Value)
+	isForeign := e.MatchedType && (e.Kind == runlog.Input || e.Kind == runlog.Receive)
+	renamed := statejson.CheckRenamed(text, t, statejson.Origin{Shape: e.Shape, Declared: e.Declared, IsForeign: isForeign})
+	if r.m.accepted.Covers(renamed) {
+		if !r.dry { // Later replays compare their type with this one.
+			e.Declared = statejson.Declared(text, t, e.Shape)
+			r.m.log.touch(e)
+		}
+		return nil
+	}
 	fieldsAreKnown := e.Kind == runlog.Step || e.Declared != nil
 	if fieldsAreKnown || showsFields(e) && renamed != nil {
-		return value, renamed
+		return renamed
 	}
 	if renamed != nil && isRequest(e) {
 		err = statejson.CheckKnown(text, t)
 	}
 	if err != nil || r.dry {
-		return value, err
+		return err
 	}
 	if renamed != nil {
 		r.m.turn.Worker.Warn("a run takes a value whose sender may have other names for its fields", fmt.Errorf("%s %q: %w", e.Kind, e.Name, renamed))
 	}
 	r.m.log.noteFields(e, statejson.Declared(text, t, e.Shape), t)
-	return value, nil
+	return nil
 }
 
 // showsFields reports whether an entry's value has the fields of the type that has written it or first read it.
@@ -205,14 +223,11 @@ const maxDeclared = 200
 // noteFields records in an entry the fields of the type t, which has read its value. declared comes from
 // [statejson.Declared], and is nil if the value shows those fields by itself.
 func (l *journal) noteFields(e *runlog.Entry, declared []string, t reflect.Type) {
-	switch {
-	case declared == nil && !showsFields(e):
-		e.MatchedType = true
-	case declared != nil && len(declared) <= maxDeclared:
-		e.Declared = declared
-	default:
+	if len(declared) > maxDeclared || declared == nil && showsFields(e) {
 		return
 	}
+	e.MatchedType = e.MatchedType || e.Shape == ""
+	e.Declared = declared
 	e.Shape = cmp.Or(e.Shape, statejson.ShapeOf(t))
 	l.touch(e)
 }

@@ -158,6 +158,7 @@ func (m *machine) endChildren(ends []turn.ChildEnd, e turn.Event) {
 			if end.Error != nil {
 				m.log.fail(child, end.Error)
 			} else {
+				child.Shape = end.Shape
 				m.log.succeed(child, end.Value)
 			}
 			child.IsCancelledChild = end.IsCancelled

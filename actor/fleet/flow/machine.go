@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"reflect"
 	"slices"
 	"sync/atomic"
 	"time"
@@ -78,10 +79,11 @@ type machine struct {
 type turnState struct {
 	turn        turn.Turn
 	ctx         context.Context
-	eventID     string    // the id of the turn's event
-	eventDue    time.Time // when that event fell due, if it was delayed
-	began       time.Time // when the turn began
-	firstStepAt time.Time // when the turn's first step started, or zero
+	eventID     string          // the id of the turn's event
+	accepted    record.Accepted // what operators have accepted by retrying that event
+	eventDue    time.Time       // when that event fell due, if it was delayed
+	began       time.Time       // when the turn began
+	firstStepAt time.Time       // when the turn's first step started, or zero
 	// deliveredUpTo is the time up to which all events of the run are known to have been delivered, or 0.
 	deliveredUpTo      int64
 	unsaved            bool            // an attempt's outcome, a child's start, a cancellation or a taken event is not stored yet
@@ -106,7 +108,7 @@ func (w *workflow) takeTurn(ctx context.Context, t turn.Turn, e turn.Event) erro
 			return err
 		}
 	}
-	m.header.Stamp, m.header.Awaits, m.turnState = "", nil, turnState{turn: t, ctx: ctx, eventID: e.Event.ID, eventDue: e.At, began: time.Now()}
+	m.header.Stamp, m.header.Awaits, m.turnState = "", nil, turnState{turn: t, ctx: ctx, eventID: e.Event.ID, accepted: record.AcceptedFor(e.InboxEntry), eventDue: e.At, began: time.Now()}
 	kept := false
 	defer func() {
 		if !kept {
@@ -142,7 +144,7 @@ func (w *workflow) load(t turn.Turn, e turn.Event) (*machine, error) {
 	}
 	m := &machine{workflow: w, id: e.ExecutionID, header: e.Header, log: newJournal(entries), executing: make(map[*runlog.Entry]runningAttempt), outcomes: make(chan outcome)}
 	if len(entries) == 0 {
-		input, err := w.inputOf(&e.Event)
+		input, err := w.inputOf(e)
 		if err != nil {
 			return nil, err
 		}
@@ -162,16 +164,23 @@ func (w *workflow) load(t turn.Turn, e turn.Event) (*machine, error) {
 }
 
 // inputOf returns the input in a start event. Its error either leaves the run to other code, or refuses the start.
-func (w *workflow) inputOf(start *store.Event) (turn.Input, error) {
-	payload := record.PayloadOf(start)
-	if err := payload.CheckNames(w.inputType); err != nil {
+func (w *workflow) inputOf(start turn.Event) (turn.Input, error) {
+	if err := checkNames(start, w.inputType); err != nil {
 		return turn.Input{}, fault.Mismatch(err)
 	}
-	input := json.RawMessage(record.Unpack(payload.Data))
-	if err := cmp.Or(checkSize(len(input)), w.accepts(input)); err != nil {
+	payload := record.PayloadOf(&start.Event)
+	input := turn.Input{JSON: json.RawMessage(record.Unpack(payload.Data)), Shape: payload.Shape}
+	if err := cmp.Or(checkSize(len(input.JSON)), w.accepts(input)); err != nil {
 		return turn.Input{}, refuse(err)
 	}
-	return turn.Input{JSON: input, Shape: payload.Shape}, nil
+	return input, nil
+}
+
+// checkNames returns an error if the type t must not be used for the data of an event.
+func checkNames(e turn.Event, t reflect.Type) error {
+	payload := record.PayloadOf(&e.Event)
+	payload.Accepted = record.AcceptedFor(e.InboxEntry)
+	return payload.CheckNames(t)
 }
 
 func refuse(why error) error { return fleet.Permanent(fmt.Errorf("%w: %w", record.ErrRefused, why)) }

@@ -43,7 +43,7 @@ func TestInputRenamedToAnOptionalFieldWaits(t *testing.T) {
 				f.Advance(2 * time.Minute)
 				p.want(t, "")
 				if way != "message" { // which parks its run
-					wantStranded(t, f, "pay", "it has Amount but no Cents; if that is no new name for it, keep the old field too")
+					wantStranded(t, f, "pay", "it has Amount but no Cents")
 				}
 
 				f.Deploy()
@@ -135,7 +135,7 @@ func defineQuoter[T any](f *fleettest.Fleet, way string, p *paid, quote T) {
 	})
 }
 
-func TestOnlyOmitZeroDeclaresAFieldOfAResultNew(t *testing.T) {
+func TestOnlyTheTagDeclaresAFieldOfAResultNew(t *testing.T) {
 	for _, way := range []string{"step", "child"} {
 		t.Run(way, func(t *testing.T) {
 			fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {
@@ -143,15 +143,15 @@ func TestOnlyOmitZeroDeclaresAFieldOfAResultNew(t *testing.T) {
 				defineQuoter(f, way, &p, payout{"ann", 70})
 				f.Send("pay", "x", fleet.Start, nil)
 				f.Deploy()
-				defineQuoter(f, way, &p, payoutOmitEmpty{})
+				defineQuoter(f, way, &p, payoutOmitZero{})
 				f.Advance(2 * time.Minute)
 				p.want(t, "")
-				wantStranded(t, f, "pay", "give the new one the option omitzero")
+				wantStranded(t, f, "pay", `quorate:"new"`)
 
 				f.Deploy()
-				defineQuoter(f, way, &p, payoutOmitZero{})
+				defineQuoter(f, way, &p, payoutWithNewCoupon{})
 				f.Advance(time.Minute)
-				p.want(t, `{"To":"ann"}`)
+				p.want(t, `{"To":"ann","Coupon":false}`)
 			})
 		})
 	}

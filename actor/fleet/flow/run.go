@@ -12,7 +12,6 @@ import (
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/internal/effects"
 	"github.com/quorate/quorate/actor/fleet/internal/executor/turn"
-	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/actor/fleet/internal/format/runlog"
 	"github.com/quorate/quorate/actor/fleet/internal/rules/fault"
 	"github.com/quorate/quorate/actor/fleet/internal/sched/attempt"
@@ -88,7 +87,7 @@ type operation struct {
 	digest string // the digest of the input in this replay
 	mayAsk bool   // a workflow callee must treat the call as a question, not as a message
 
-	decide func(input record.Payload) (reply json.RawMessage, err error) // the callback of an Answer
+	decide func(call turn.Event) (reply turn.Input, err error) // the callback of an Answer
 
 	candidates []*operation // the futures passed to First
 	pending    *pendingSet  // replaces candidates in a round of AsTheyEnd that had to wait

@@ -1,14 +1,17 @@
 package flow
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"maps"
+	"reflect"
 	"slices"
 	"strconv"
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/internal/effects"
+	"github.com/quorate/quorate/actor/fleet/internal/executor/turn"
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/actor/fleet/internal/rules/fault"
 	"github.com/quorate/quorate/internal/base/hidden"
@@ -91,7 +94,7 @@ func (m *machine) stageStatusAndLabels() error {
 			if err != nil {
 				return err
 			}
-			return m.turn.Journal.Show(value)
+			return m.turn.Journal.Show(turn.Input{JSON: value, Shape: record.ShapeOf(*r.shown)})
 		})
 		if err != nil {
 			return fleet.Permanent(fmt.Errorf("what the run shows: %w", err))
@@ -130,7 +133,7 @@ func (m *machine) revertDisplay() error {
 	if dry.shown != nil {
 		return nil
 	}
-	return m.turn.Journal.Show([]byte("{}"))
+	return m.turn.Journal.Show(turn.Input{JSON: []byte("{}")})
 }
 
 // Load returns the latest status that a run has set with [Run.Show], or the zero value if there is none. It needs no
@@ -147,6 +150,7 @@ func Load[T, In, Out any](ctx context.Context, workflow *fleet.Method[In, Out], 
 	value, err := record.ShownBy(x)
 	if err == nil && value.Len() > 0 {
 		shown, err = decode[T](record.Unpack(value))
+		err = cmp.Or(err, record.ShownMark.Of(x).Check(record.Unpack(value), reflect.TypeFor[T]()))
 	}
 	if err != nil {
 		return *new(T), x, fmt.Errorf("what %q shows: %w", id, err)

@@ -7,6 +7,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/actor/fleet/internal/format/runlog"
 	"github.com/quorate/quorate/internal/base/errortext"
+	"github.com/quorate/quorate/internal/json/statejson"
 )
 
 // Somebody may change a workflow and forget to raise its version. So the replay of a run is strict: the function must
@@ -53,6 +54,8 @@ func (r *Run) faultAtEnd() error {
 	switch {
 	case e == nil, errors.Is(r.fault, record.ErrOtherVersion), r.m.misused.Load():
 		return r.fault
+	case errors.As(r.fault, new(*statejson.RenamedError)): // Its whole text is needed, for the cures and for a retry.
+		return fmt.Errorf("%w: %v", record.ErrOtherVersion, r.fault)
 	case r.fault != nil:
 		return r.m.errMisfit(e, fmt.Sprintf("stops before it (%.300s)", errortext.FirstLine(r.fault.Error())))
 	}

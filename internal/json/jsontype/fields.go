@@ -13,6 +13,8 @@ type Field struct {
 	Type      *Type
 	// OmitEmpty, OmitZero and Quoted are the tag options omitempty, omitzero and string.
 	OmitEmpty, OmitZero, Quoted bool
+	// IsNew is true if the field, or a struct that it is promoted from, has the tag quorate:"new".
+	IsNew bool
 
 	index        []int
 	isCaseStrict bool
@@ -69,6 +71,7 @@ type candidate struct {
 	name    string
 	options []string
 	tagged  bool
+	isNew   bool
 }
 
 func (c *candidate) beats(other *candidate) bool {
@@ -79,7 +82,7 @@ func (c *candidate) beats(other *candidate) bool {
 }
 
 func (g graph) addFields(t *Type) {
-	all := g.candidates(t, t.Type, nil, nil)
+	all := g.candidates(t, t.Type, nil, nil, false)
 	for i, c := range all {
 		wins := true
 		for j := range all {
@@ -93,6 +96,7 @@ func (g graph) addFields(t *Type) {
 		t.Members = append(t.Members, Field{
 			Name: c.name, Key: `"` + c.name + `":`, Type: g.add(c.Type), index: c.Index,
 			OmitEmpty: slices.Contains(c.options, "omitempty"), OmitZero: slices.Contains(c.options, "omitzero"), Quoted: slices.Contains(c.options, "string"),
+			IsNew:        c.isNew,
 			isCaseStrict: HasV2 && slices.Contains(c.options, "case:strict"),
 		})
 	}
@@ -110,7 +114,7 @@ func (g graph) addFields(t *Type) {
 
 // candidates flattens the struct s, which is embedded in t at index by way of the outer types.
 // It records in t the fields that cannot be encoded under any name.
-func (g graph) candidates(t *Type, s reflect.Type, index []int, outer []reflect.Type) (all []candidate) {
+func (g graph) candidates(t *Type, s reflect.Type, index []int, outer []reflect.Type, areNew bool) (all []candidate) {
 	outer = append(slices.Clip(outer), s)
 	for f := range s.Fields() {
 		tag := f.Tag.Get("json")
@@ -119,6 +123,7 @@ func (g graph) candidates(t *Type, s reflect.Type, index []int, outer []reflect.
 		}
 		f.Index = slices.Concat(index, f.Index)
 		_, options := parseTag(f)
+		isNew := areNew || f.Tag.Get("quorate") == "new"
 		at, target := g.placementIn(t, f), targetOf(f)
 		embedded := f.Anonymous && target.Kind() == reflect.Struct
 		if embedded && !f.IsExported() && target != f.Type {
@@ -130,14 +135,15 @@ func (g graph) candidates(t *Type, s reflect.Type, index []int, outer []reflect.
 				t.Skipped = append(t.Skipped, f)
 			}
 		case !at.isEmbedded:
-			all = append(all, candidate{f, at.name, options, at.isTagged})
+			all = append(all, candidate{f, at.name, options, at.isTagged, isNew})
 		case target.Kind() != reflect.Struct:
 			// An embedded map stays a member, so that its values are checked. Its own name is never written.
-			all = append(all, candidate{f, at.name, []string{"omitempty"}, false})
+			all = append(all, candidate{f, at.name, []string{"omitempty"}, false, isNew})
+			t.TakesAnyName = true
 		case slices.Contains(outer, target):
 			t.Skipped = append(t.Skipped, f)
 		default:
-			all = append(all, g.candidates(t, target, f.Index, outer)...)
+			all = append(all, g.candidates(t, target, f.Index, outer, isNew)...)
 		}
 	}
 	return all

@@ -73,6 +73,8 @@ type Type struct {
 	Skipped []reflect.StructField
 	// Moved are the fields of a [Retagged] struct that Go 1.26 puts elsewhere, outer fields first.
 	Moved []MovedField
+	// TakesAnyName is true for a struct that embeds a map, which gets the members that no field has.
+	TakesAnyName bool
 
 	own, reachable Traits
 	obeysV2        bool

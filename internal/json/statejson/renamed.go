@@ -1,7 +1,6 @@
 package statejson
 
 import (
-	"cmp"
 	"fmt"
 	"iter"
 	"maps"
@@ -9,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/quorate/quorate/internal/base/errortext"
 	"github.com/quorate/quorate/internal/json/jsontext"
 	"github.com/quorate/quorate/internal/json/jsontype"
 	"github.com/quorate/quorate/internal/json/strictjson"
@@ -23,47 +23,82 @@ func HasFields(t reflect.Type) bool {
 	return isStruct(inner) && len(inner.Members) > 0
 }
 
-// CheckKnown is for a value from another program, whose fields nothing tells. It returns an error if text is an object of
-// which the struct t has no field, and one of its values suits a field that t requires. A field is optional if it has
-// omitempty or omitzero, or is a pointer or an interface.
-func CheckKnown(text string, t reflect.Type) error {
-	p := place{t: formOfText(text, t).Deref()}
-	if !isStruct(p.t) {
-		return nil
-	}
-	c := compareFields(withFieldsMoved(text, p.t), p, Origin{})
-	c.absent = slices.DeleteFunc(c.absent, mayBeNil)
-	if c.checkSuits(t) == nil {
-		return nil
-	}
-	return c.checkKnown(t)
-}
-
 // Origin is what is known of the type that a text was stored for.
 type Origin struct {
-	// Shape is the shape of that type. Without it, any field that JSON may leave out is taken for one that was empty.
+	// Shape is the shape of that type, or empty if the writer is unknown.
 	Shape Shape
-	// Declared is the result of [Declared] for an earlier reader, or nil. Only one of those fields can have lost its
-	// name, and only to a field that is not among them.
+	// Declared is the result of [Declared] for an earlier reader, or nil. That reader then counts as the writer.
 	Declared []string
-	// IsResult is true for a result in a workflow, where the option omitzero declares that a field is no renamed one.
-	IsResult bool
+	// IsForeign is true if the writer is unknown, and Shape is that of an earlier reader.
+	IsForeign bool
 }
 
-// CheckRenamed returns an error if decoding text into t would lose data to what looks like a renamed field,
-// at any depth: a struct knows none of the stored fields, or lacks one whose value suits a field that the
-// text's origin did not have. Fields that were only added or only removed pass.
+// NewTag declares that a field is no renamed one. Every [RenamedError] names it, and is recognised by it once stored.
+const NewTag = `quorate:"new"`
+
+// RenamedError says that a value is not used, because a field may have been renamed or moved.
+type RenamedError struct {
+	// Fields names the dropped and the new fields. It is part of the error's text.
+	Fields string
+	of     reflect.Type
+}
+
+const butNo = " but no "
+
+// MayNameFields reports whether a text may contain a [RenamedError.Fields].
+func MayNameFields(text string) bool { return strings.Contains(text, butNo) }
+
+func newRenamedError(of reflect.Type, dropped, added []string) error {
+	list := func(paths []string) string {
+		slices.Sort(paths)
+		return errortext.Storable(strings.Join(slices.Compact(paths), ", "), 100)
+	}
+	return &RenamedError{Fields: "it has " + list(dropped) + butNo + list(added) + ":", of: of}
+}
+
+func (e *RenamedError) Error() string {
+	return fmt.Sprintf("%s %.100s would drop stored data; if a field was renamed or moved, restore it; "+
+		"if not, tag each new field with %s, or retry the work to accept the loss", e.Fields, e.of, NewTag)
+}
+
+// CheckRenamed returns a [*RenamedError] if decoding text into t drops data, and t has a field that the writer's type
+// lacked. The two may be anywhere in the value. Parts whose writer is unknown are left to [fields.guessRenamed].
 func CheckRenamed(text string, t reflect.Type, from Origin) error {
-	if isFlatAndKnown(text, formOfText(text, t).Deref()) {
+	root := formOfText(text, t)
+	if isFlatAndKnown(text, root.Deref()) {
 		return nil
 	}
+	var dropped, added []string
 	for object, p := range structs(text, t) {
 		c := compareFields(object, p, from)
-		if err := cmp.Or(c.checkKnown(t), c.checkSuits(t)); err != nil {
+		if from.Shape.describes(p) && !from.IsForeign {
+			dropped = append(dropped, c.lostPaths()...)
+			added = append(added, c.paths(c.isNew)...)
+		} else if err := c.guessRenamed(t); err != nil {
 			return err
 		}
 	}
-	return nil
+	if len(dropped) == 0 {
+		return nil
+	}
+	added = append(added, slices.DeleteFunc(from.Shape.lacked(place{t: root}, nil), from.declares)...)
+	if len(added) == 0 {
+		return nil
+	}
+	return newRenamedError(t, dropped, added)
+}
+
+// Check is [CheckRenamed] for a text that may have any writer. It accepts the text if the shape is empty.
+func (s Shape) Check(text string, t reflect.Type) error {
+	if s == "" {
+		return nil
+	}
+	return CheckRenamed(text, t, Origin{Shape: s})
+}
+
+// declares reports whether an earlier reader had the field at a path.
+func (o Origin) declares(path string) bool {
+	return slices.ContainsFunc(o.Declared, func(declared string) bool { return strings.EqualFold(declared, path) })
 }
 
 // isFlatAndKnown reports whether text is an object without inner ones, whose keys are all fields of the struct t. Nothing
@@ -144,12 +179,7 @@ type fields struct {
 type lostField struct{ name, value string }
 
 func compareFields(object string, p place, from Origin) fields {
-	wasDeclared := func(name string) bool {
-		return slices.ContainsFunc(from.Declared, func(path string) bool {
-			rest, inside := strings.CutPrefix(path, p.prefix)
-			return inside && strings.EqualFold(rest, name)
-		})
-	}
+	wasDeclared := func(name string) bool { return from.Declared != nil && from.declares(p.prefix+name) }
 	c := fields{place: p, from: from}
 	found := make([]*jsontype.Field, 0, 32) // on the stack
 	for key, value := range jsontext.Parts(object) {
@@ -159,7 +189,7 @@ func compareFields(object string, p place, from Origin) fields {
 		name := jsontext.Unquote(key)
 		if f := p.t.Member(name); f != nil {
 			found = append(found, f)
-		} else if hasData(value) && (from.Declared == nil || wasDeclared(name)) {
+		} else if hasData(value) && !p.t.TakesAnyName && (from.Declared == nil || wasDeclared(name)) {
 			c.lost = append(c.lost, lostField{name, value})
 		}
 	}
@@ -178,49 +208,29 @@ func compareFields(object string, p place, from Origin) fields {
 // wasLeftOut reports whether the object's origin is known to have had an absent field.
 func (c fields) wasLeftOut(f *jsontype.Field) bool { return c.from.Shape.has(c.prefix + f.Name) }
 
-// isNew reports whether the object's origin did not have an absent field.
+// isNew reports whether the object's origin did not have an absent field, which may therefore be a renamed one.
 func (c fields) isNew(f *jsontype.Field) bool {
 	if c.from.Shape.describes(c.place) {
-		return !c.wasLeftOut(f)
+		return !f.IsNew && !c.wasLeftOut(f)
 	}
-	return isAlwaysWritten(f)
+	return !f.IsNew && isAlwaysWritten(f)
 }
 
-// checkKnown returns an error if all of the object's data is lost, and the struct has other fields instead.
-func (c fields) checkKnown(root reflect.Type) error {
-	if c.found > 0 || len(c.lost) == 0 || len(c.absent) == 0 || slices.ContainsFunc(c.absent, c.wasLeftOut) {
-		return nil
-	}
-	var names []string
-	for _, lost := range c.lost {
-		names = append(names, c.prefix+lost.name)
-	}
-	return fmt.Errorf("the value does not fit %s, which has none of its fields: %.300s; declare one of them in the type", root, strings.Join(names, ", "))
-}
-
-// checkSuits returns an error if a lost value suits a field that is new.
-func (c fields) checkSuits(root reflect.Type) error {
-	cure := "keep the old field too"
-	if c.from.IsResult {
-		cure = "keep the old field or give the new one the option omitzero"
-	}
-	for _, lost := range c.lost {
-		for _, f := range c.absent {
-			isUnrelated := c.from.IsResult && f.OmitZero
-			if !isUnrelated && c.isNew(f) && suits(lost.value, f.Type) {
-				return fmt.Errorf("the value does not fit %s: it has %s but no %s; if that is no new name for it, %s; if it is, restore the JSON name with a struct tag", root, c.prefix+lost.name, c.prefix+f.Name, cure)
-			}
+// paths returns the paths of the absent fields that meet a condition.
+func (c fields) paths(meets func(*jsontype.Field) bool) (paths []string) {
+	for _, f := range c.absent {
+		if meets(f) {
+			paths = append(paths, c.prefix+f.Name)
 		}
 	}
-	return nil
+	return paths
 }
 
-// suits reports whether t would take a value. Any object decodes into any struct, so they must have a field in common.
-func suits(value string, t *jsontype.Type) bool {
-	if strictjson.UnmarshalWithin(t, value, reflect.New(t.Type).Interface()) != nil {
-		return false
+func (c fields) lostPaths() (paths []string) {
+	for _, lost := range c.lost {
+		paths = append(paths, c.prefix+lost.name)
 	}
-	return !isStruct(t.Deref()) || compareFields(value, place{t: t.Deref()}, Origin{}).found > 0
+	return paths
 }
 
 func hasData(value string) bool {

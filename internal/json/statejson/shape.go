@@ -12,9 +12,9 @@ import (
 	"github.com/quorate/quorate/internal/json/jsontype"
 )
 
-// Shape is what a text does not show of the type that has written it: the fields that JSON may leave out, and the
-// fields that can hold any object. It is stored beside the text, so that a reader can tell a field that was empty from
-// one that the writer did not have. It is empty if the writer is unknown.
+// Shape is what a text may not show of the type that has written it: the fields that JSON may leave out, the fields of
+// structs that it may leave out, and the fields that can hold any object. It is stored beside the text, so that a
+// reader can tell a field that was empty from one that the writer did not have. It is empty if the writer is unknown.
 //
 // A shape is a dot, followed by a digest and a dot for each such field. Its size depends only on the type.
 type Shape string
@@ -22,8 +22,13 @@ type Shape string
 // Plain is the shape of a type whose texts show all of its fields.
 const Plain Shape = "."
 
-// anyObject follows the path of a field that can hold any object.
-const anyObject = "*"
+const (
+	// anyObject follows the path of a field that can hold any object.
+	anyObject = "*"
+	// allFields follows the path of a struct that JSON may leave out, all of whose fields are in the shape. Release 0.13
+	// listed no such struct.
+	allFields = "{"
+)
 
 var shapes sync.Map // reflect.Type -> Shape
 
@@ -34,8 +39,8 @@ func ShapeOf(t reflect.Type) Shape {
 	}
 	var shape Shape
 	if HasFields(t) {
-		s := shaper{digests: make(map[string]bool), seen: make(map[place]bool)}
-		s.visit(jsontype.Of(t).Written(), "")
+		s := shaper{digests: make(map[string]bool), seen: make(map[visited]bool)}
+		s.visit(jsontype.Of(t).Written(), "", false)
 		shape = Plain + Shape(strings.Join(slices.Sorted(maps.Keys(s.digests)), ""))
 	}
 	shapes.Store(t, shape)
@@ -45,28 +50,40 @@ func ShapeOf(t reflect.Type) Shape {
 // shaper collects the digests of a shape.
 type shaper struct {
 	digests map[string]bool
-	seen    map[place]bool
+	seen    map[visited]bool
 }
 
-func (s shaper) visit(t *jsontype.Type, path string) {
-	if s.seen[place{t, path}] {
+type visited struct {
+	place
+	isOptional bool
+}
+
+// visit adds the digests for the type at a path. isOptional is true if a text may have no value there.
+func (s shaper) visit(t *jsontype.Type, path string, isOptional bool) {
+	at := visited{place{t, path}, isOptional}
+	if s.seen[at] {
 		return
 	}
-	s.seen[place{t, path}] = true
+	s.seen[at] = true
 	switch {
 	case t.Is(custom | jsontype.Interface), t.Kind() == reflect.Map && !HasFields(t.Type):
 		s.digests[digestOf(path+anyObject)] = true
 	case t.Item != nil:
-		s.visit(t.Item, path)
+		s.visit(t.Item, path, path != "") // An empty root has no data to lose.
 	case isStruct(t):
+		if isOptional {
+			s.digests[digestOf(path+allFields)] = true
+		}
 		zero := reflect.Zero(t.Type)
 		for i := range t.Members {
 			f := &t.Members[i]
 			inner := lastTwoNames(path + "." + f.Name)
-			if _, needsNoPointer := f.Lookup(zero); !needsNoPointer || !isAlwaysWritten(f) {
+			_, needsNoPointer := f.Lookup(zero)
+			mayBeAbsent := isOptional || !needsNoPointer || !isAlwaysWritten(f)
+			if mayBeAbsent {
 				s.digests[digestOf(inner)] = true
 			}
-			s.visit(f.Type, inner)
+			s.visit(f.Type, inner, mayBeAbsent)
 		}
 	}
 }
@@ -96,4 +113,25 @@ func (s Shape) describes(p place) bool {
 		}
 	}
 	return s != ""
+}
+
+// lacked returns the paths of the fields below p that the shape's type did not have in its optional structs. A text
+// cannot show those where it has a nil pointer or an empty list.
+func (s Shape) lacked(p place, outer []*jsontype.Type) (paths []string) {
+	if p.t.Is(custom) || slices.Contains(outer, p.t) {
+		return nil
+	}
+	outer = append(outer, p.t)
+	if p.t.Item != nil {
+		return s.lacked(place{p.t.Item, p.prefix}, outer)
+	}
+	isListed := s.has(p.path() + allFields)
+	for _, f := range p.t.Members {
+		if path := p.prefix + f.Name; !isListed || s.has(path) {
+			paths = append(paths, s.lacked(place{f.Type, path + "."}, outer)...)
+		} else if !f.IsNew {
+			paths = append(paths, path)
+		}
+	}
+	return paths
 }

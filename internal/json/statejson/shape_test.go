@@ -2,6 +2,7 @@ package statejson
 
 import (
 	"encoding/json"
+	"errors"
 	"reflect"
 	"strings"
 	"testing"
@@ -113,25 +114,87 @@ func TestChangesThatAreNoRenamesPass(t *testing.T) {
 	}
 }
 
-func TestAStructIsRenamedOnlyToOneWithSomeOfItsFields(t *testing.T) {
+func TestDroppedDataBesideANewFieldIsRefused(t *testing.T) {
 	type (
-		address     struct{ Street, Zip string }
-		card        struct{ Last4 string }
-		withAddress struct {
-			ID      int
-			Address address
+		currency struct{ Currency string }
+		money    struct {
+			Currency string
+			Cents    int
 		}
-		with[T any] struct {
-			ID    int
-			Other *T
+		taggedMoney struct {
+			Currency string
+			Cents    int `quorate:"new"`
+		}
+		flat[P any] struct {
+			Cents int
+			Price P
+		}
+		moved[P any] struct{ Price P }
+		tagged       struct {
+			To    string
+			Price money `quorate:"new"`
+		}
+		promoted struct {
+			To    string
+			money `quorate:"new"`
+		}
+		halfTagged struct {
+			To     string
+			Price  money `quorate:"new"`
+			Coupon bool
 		}
 	)
-	stored := withAddress{1, address{"Storgata 1", "0155"}}
-	if err := checkAs[with[card]](t, stored); err != nil {
-		t.Errorf("replaced: %v", err)
+	line := lineWithAmount{"ann", 70}
+	for name, c := range map[string]struct {
+		err    error
+		fields string
+	}{
+		"into a new struct":        {checkAs[moved[money]](t, line), "Amount, To but no Price"},
+		"into a struct":            {checkAs[moved[money]](t, flat[currency]{Cents: 70}), "Cents but no Price.Cents"},
+		"into a nil pointer":       {checkAs[moved[*money]](t, flat[*currency]{Cents: 70}), "Cents but no Price.Cents"},
+		"into an empty list":       {checkAs[moved[[]money]](t, flat[[]currency]{Cents: 70}), "Cents but no Price.Cents"},
+		"out of a struct":          {checkAs[flat[currency]](t, moved[money]{money{"NOK", 70}}), "Price.Cents but no Cents"},
+		"one of two is tagged":     {checkAs[halfTagged](t, line), "Amount but no Coupon"},
+		"removed beside a pointer": {checkAs[moved[*money]](t, flat[*money]{Cents: 70}), ""},
+		"removed beside a list":    {checkAs[moved[[]currency]](t, flat[[]money]{Cents: 70}), ""},
+		"nothing is dropped":       {checkAs[moved[money]](t, flat[currency]{}), ""},
+		"tagged":                   {checkAs[tagged](t, line), ""},
+		"tagged and promoted":      {checkAs[promoted](t, line), ""},
+		"tagged in a nil pointer":  {checkAs[moved[*taggedMoney]](t, flat[*currency]{Cents: 70}), ""},
+	} {
+		renamed, _ := errors.AsType[*RenamedError](c.err)
+		if c.fields == "" && c.err != nil || c.fields != "" && (renamed == nil || renamed.Fields != "it has "+c.fields+":") {
+			t.Errorf("%s: %v; want %q", name, c.err, c.fields)
+		}
 	}
-	if err := checkAs[with[struct{ Zip string }]](t, stored); err == nil || !strings.Contains(err.Error(), "struct tag") {
-		t.Errorf("renamed: %v", err)
+}
+
+// Release 0.13 stored ".9ebR." for a linesInTree[lineWithBoth], without the fields of the structs in its list.
+func TestShapeOfRelease013(t *testing.T) {
+	const text = `{"Line":{"To":"ann","Amount":70},"Children":[{"Line":{"To":"bob","Amount":5},"Children":null}]}`
+	type moved struct {
+		To    string
+		Price struct{ Amount int }
+	}
+	for of, isRefused := range map[reflect.Type]bool{
+		reflect.TypeFor[linesInTree[lineWithBoth]]():  false,
+		reflect.TypeFor[linesInTree[lineWithCents]](): false,
+		reflect.TypeFor[linesInTree[moved]]():         true,
+	} {
+		if err := Shape(".9ebR.").Check(text, of); (err != nil) != isRefused {
+			t.Errorf("%s: %v", of, err)
+		}
+	}
+}
+
+func TestPartOfAnUnknownWriterIsJudgedByItsValues(t *testing.T) {
+	type envelope[T any] struct{ Data T }
+	stored := envelope[json.RawMessage]{json.RawMessage(`{"To":"ann","currency":"NOK"}`)}
+	if err := checkAs[envelope[lineWithAmount]](t, stored); err != nil {
+		t.Errorf("a text beside a missing number: %v", err)
+	}
+	if checkAs[envelope[struct{ To, Unit string }]](t, stored) == nil {
+		t.Error("a text beside a missing text passes")
 	}
 }
 
@@ -141,7 +204,7 @@ func TestStoredShapes(t *testing.T) {
 		"":       map[string]int{},
 		Plain:    lineWithAmount{},
 		".NbP9.": lineWithBoth{},
-		".9ebR.": linesInTree[lineWithBoth]{},
+		".9ebR.I62A.J6N2.Jx9w._kAX._sIO.e4mb.mRdB.": linesInTree[lineWithBoth]{},
 	} {
 		if got := ShapeOf(reflect.TypeOf(value)); got != want {
 			t.Errorf("%T has the shape %q, want %q", value, got, want)

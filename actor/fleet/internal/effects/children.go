@@ -6,6 +6,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/actor/fleet/internal/rules/fault"
 	"github.com/quorate/quorate/actor/fleet/internal/rules/requestlog"
+	"github.com/quorate/quorate/internal/json/statejson"
 	"github.com/quorate/quorate/store"
 )
 
@@ -102,18 +103,19 @@ func (s *Step) ChildEnded(e *store.Event) (bool, error) {
 func (s *Step) TellParent() {
 	x := s.Commit.Execution
 	if p, ok := record.ParentOf(x); ok && !record.WasParentNotified(x) {
-		s.sendChildEnd(p, record.EndOf(x), record.SpawnValues(x))
+		s.sendChildEnd(p, record.EndOf(x), record.ResultMark.Of(x), record.SpawnValues(x))
 	}
 }
 
 // sendChildEnd sends the end of a child to the parent p. The end also carries the values of the spawn, since the event
 // that ends a child may have none.
-func (s *Step) sendChildEnd(p record.Parent, end record.Child, spawnValues store.Object) {
+func (s *Step) sendChildEnd(p record.Parent, end record.Child, result statejson.Shape, spawnValues store.Object) {
 	s.send(time.Time{}, "", p.Definition, p.ID, record.ChildPrefix+end.Definition, end)
 	if s.Err != nil {
 		return
 	}
 	sent := &s.Commit.Sends[len(s.Commit.Sends)-1].Event
+	record.MarkChildEnd(sent, result)
 	record.AddValuesUnder(sent, spawnValues)
 	if _, isStart := record.ParentIn(&s.Event); isStart { // a job has the priority of the run that has spawned it
 		record.SetPriority(sent, record.PriorityOf(&s.Event))

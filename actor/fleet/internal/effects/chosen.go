@@ -84,7 +84,7 @@ func (s *Step) Decline(start *store.InboxEntry, outcome string) {
 		end.Status, end.Error = store.StatusFailed, record.ErrTaken.Error()
 	}
 	p, _ := record.ParentIn(&start.Event)
-	s.sendChildEnd(p, end, record.ValuesOf(&start.Event))
+	s.sendChildEnd(p, end, "", record.ValuesOf(&start.Event))
 	record.PrepareUnrelatedCommit(s.Commit.Execution)
 }
 

@@ -24,6 +24,7 @@ func (s *Step) Reply(value any) error {
 	if err == nil {
 		err = checkReply(value)
 	}
+	replies.SetShape(&r.Data, record.ShapeOf(value))
 	s.Commit.Replies = []store.Reply{r}
 	return err
 }
@@ -77,7 +78,9 @@ func (s *Step) AnswerCallers() {
 func OutcomeOfRun(x *store.Execution) (store.Object, error) {
 	switch x.Status {
 	case store.StatusDone:
-		return replies.CallReplied.With(json.RawMessage(record.Unpack(x.Context)))
+		data, err := replies.CallReplied.With(json.RawMessage(record.Unpack(x.Context)))
+		replies.SetShape(&data, record.ResultMark.Of(x))
+		return data, err
 	case store.StatusCancelled:
 		return replies.CallEnded.With(runlog.NewError(CancelledAs(x.Outcome)))
 	}

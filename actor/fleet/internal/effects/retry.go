@@ -28,5 +28,5 @@ func (s *Step) Wake(definition, id string, news record.Wake) {
 // ResendChildEnd sends the end of a child to a parent that waits for it again.
 func (s *Step) ResendChildEnd(child *store.Execution) {
 	parent, _ := record.ParentOf(child)
-	s.sendChildEnd(parent, record.EndOf(child), record.SpawnValues(child))
+	s.sendChildEnd(parent, record.EndOf(child), record.ResultMark.Of(child), record.SpawnValues(child))
 }

@@ -14,7 +14,9 @@ import (
 // expires and a task removes the event from the mailbox.
 func (c *Core) renewVersionHold(m *mailbox, e *store.InboxEntry) {
 	isDeclined := m.hold.isFor(AwaitsOtherProgram, e.Seq)
-	if isDeclined && record.WaitsForVersion(e.Error) {
+	if isDeclined && e.Error == "" { // An operator has accepted the value that it waited for: see [record.Accept].
+		m.hold = hold{}
+	} else if isDeclined && record.WaitsForVersion(e.Error) {
 		m.hold.until = c.now.Add(holdBackoffs[AwaitsOtherProgram].owner)
 	}
 }

@@ -10,6 +10,7 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/internal/base/hidden"
+	"github.com/quorate/quorate/internal/json/statejson"
 	"github.com/quorate/quorate/internal/sql/facts"
 	"github.com/quorate/quorate/internal/sql/inboxrow"
 	"github.com/quorate/quorate/internal/sql/jobrows"
@@ -260,7 +261,7 @@ type OfMany struct {
 	Store      *store.Store
 	Definition string
 	IDs        []string
-	// Failed keeps those that are parked, have failed and get another attempt, or hang.
+	// Failed keeps those that are parked, have failed and get another attempt, hang, or wait for a type that fits a value.
 	Failed bool
 }
 
@@ -274,7 +275,7 @@ func (q OfMany) Find(ctx context.Context) (refs []Ref, _ error) {
 	}
 	wanted := ` AND ` + isBehind + ` AND execution_id IN (` + strings.Join(places, ",") + `)`
 	if q.Failed {
-		wanted += ` AND (parked+0=1 OR retry_at>0 AND attempts>0 OR ` + facts.SQLIsHung(q.Store.Traits().Dialect, "quorate_inbox") + `)`
+		wanted += ` AND (parked+0=1 OR retry_at>0 AND attempts>0 OR due+0=2 AND error LIKE '%` + statejson.NewTag + `%' OR ` + facts.SQLIsHung(q.Store.Traits().Dialect, "quorate_inbox") + `)`
 	}
 	const from = `SELECT definition_id,execution_id,seq,parked FROM quorate_inbox WHERE `
 	sql := selectRefs + `(` + from + plain + ` AND definition_id=?1 AND name IS NULL` + wanted +

@@ -28,6 +28,9 @@ func (o Operator) Replay(ctx context.Context, seqs ...int64) error {
 // refused. If refused is not nil, events that no handler would get stay parked, and are added to refused.
 func (o Operator) ReplayAndReport(ctx context.Context, seqs []int64, refused Refusals) (replayed []int64, err error) {
 	err = o.changeInParts(ctx, seqs, func(ctx context.Context, waiting, parked []store.InboxEntry) error {
+		if err := o.acceptValues(ctx, waiting); err != nil {
+			return err
+		}
 		if err := o.notifyOwners(ctx, waiting, func([]int64) record.Wake { return record.Wake{} }); err != nil {
 			return err
 		}
@@ -52,6 +55,26 @@ func (o Operator) ReplayAndReport(ctx context.Context, seqs []int64, refused Ref
 		return nil, err
 	}
 	return replayed, nil
+}
+
+// acceptValues lets the events that wait for another type use their stored values.
+func (o Operator) acceptValues(ctx context.Context, waiting []store.InboxEntry) error {
+	refused := slices.DeleteFunc(slices.Clone(waiting), func(e store.InboxEntry) bool { return record.RefusedValue(&e) == "" })
+	if len(refused) == 0 {
+		return nil
+	}
+	return overtime.Write(ctx, func() (failure error) {
+		stored := make([]*actor.DoneFuture, len(refused))
+		for i, e := range refused {
+			record.Accept(&e)
+			stored[i] = o.Store.Defer(ctx, e)
+		}
+		for _, future := range stored {
+			_, err := overtime.Await(ctx, future)
+			failure = overtime.Graver(failure, err)
+		}
+		return failure
+	})
 }
 
 // classifyParked returns the sequence numbers of the parked events that can be replayed, and the obsolete events, whose

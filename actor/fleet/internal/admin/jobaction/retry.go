@@ -38,6 +38,22 @@ func (w *work) isForOtherPass(job joblist.Row) bool {
 	return its != w.pass
 }
 
+// markStranded finds out which of the selected runs wait for a value, if the action would accept it.
+func (w *work) markStranded(ctx context.Context, groups []joblist.Group) error {
+	for _, g := range groups {
+		for i := 0; i < len(g.Selected) && w.AcceptsValues; i++ {
+			if err := w.stranded.Mark(ctx, w.Mender.Store.Sync(), &g.Selected[i]); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}
+
+func (w *work) acceptsValueOf(job joblist.Row) bool {
+	return w.AcceptsValues && record.IsRefusal(job.AwaitedCode)
+}
+
 func (w *work) planRetries(ctx context.Context, plans []*plan) error {
 	retrier := w.Mender.Retrier(w.began)
 	if err := w.leaveOutObsolete(ctx, plans); err != nil {
@@ -49,7 +65,7 @@ func (w *work) planRetries(ctx context.Context, plans []*plan) error {
 		if err := w.planFailedJobs(ctx, retrier, p); err != nil {
 			return err
 		}
-		w.addOnStarts(p, replay, startsIn(p.Selected, jobrows.Parked, jobrows.Retrying))
+		w.addOnStarts(p, replay, startsIn(p.Selected, jobrows.Parked, jobrows.Retrying, jobrows.Queued))
 		w.addOnStarts(p, runNow, startsIn(p.Selected, jobrows.Scheduled))
 		if slices.ContainsFunc(p.Selected, isRun) {
 			withRuns = append(withRuns, p)

@@ -53,6 +53,7 @@ func InfoOf[S ~string](x *store.Execution, start *store.InboxEntry) Info[S] {
 	info := Info[S]{State: S(state)}
 	if start != nil {
 		info.Attempts, info.Error = lifecycle.FailuresOf(start)
+		info.Error = cmp.Or(record.RefusedValue(start), info.Error)
 		info.AttemptsLeft, info.EarlierErrors = lifecycle.AttemptsLeft(start), lifecycle.EarlierErrorsOf(start)
 		info.SentAt = start.Event.CreatedTime.Truncate(time.Millisecond)
 		if start.Err == nil {

@@ -57,7 +57,7 @@ type Row struct {
 	Record *record.Job
 	// RerunOf is the fingerprint of the job that this job runs again, or "".
 	RerunOf string
-	// AwaitedCode says which other code a run waits for, or is empty. Only [Stranded.Mark] sets it.
+	// AwaitedCode says which other code a job or run waits for, or is empty. For a run, only [Stranded.Mark] sets it.
 	AwaitedCode string
 
 	// NoRetry says why a failed job or run cannot be retried on its own, or is empty.
@@ -117,6 +117,9 @@ func (row *Row) describeStart(it *tables.JobRow) {
 	row.RerunOf = record.RerunIn(&it.Start.Event)
 	row.IsEnding = lifecycle.IsExhausted(it.Start)
 	row.NoteAttempt(it.Start)
+	if it.Start.Passed && !it.Start.Parked && it.Start.Crashes == 0 {
+		row.AwaitedCode = cmp.Or(record.TypeAwaited(it.Start.Error), record.CodeAwaited(it.Start.Error))
+	}
 	// An attempt's time is stored in milliseconds. Using the end of that millisecond misses no attempt just after
 	// Query.Since.
 	row.ActiveAt = it.Start.Event.CreatedTime

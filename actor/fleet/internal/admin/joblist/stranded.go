@@ -22,7 +22,7 @@ type Stranded struct {
 
 // Mark sets [Row.AwaitedCode], and corrects [Row.Step].
 func (st *Stranded) Mark(ctx context.Context, s *store.Store, row *Row) error {
-	if !row.IsRun {
+	if !row.IsRun { // A job's own row says what it waits for.
 		return nil
 	}
 	if st.reasons == nil {

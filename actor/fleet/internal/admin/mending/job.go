@@ -2,6 +2,7 @@ package mending
 
 import (
 	"context"
+	"slices"
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
@@ -12,8 +13,9 @@ import (
 
 // MendSparingFailedJobs is like [Mend], but does not run a job again that has ended as failed, since OnJobFailure may
 // have undone its work. It is for callers that have not asked for such jobs. It still replays the earlier jobs that are
-// parked at the id.
+// parked at the id. Nor does it accept a value for which an event waits.
 func MendSparingFailedJobs(m Mender, ctx context.Context, s *Subject) Plan {
+	s.events = slices.DeleteFunc(s.events, func(e *store.InboxEntry) bool { return record.RefusedValue(e) != "" })
 	p := Mend(m, ctx, s)
 	if !p.HasFailedJob {
 		return p

@@ -5,11 +5,12 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/actor/fleet/internal/rules/fault"
+	"github.com/quorate/quorate/internal/json/statejson"
 	"github.com/quorate/quorate/internal/json/strictjson"
 	"github.com/quorate/quorate/store"
 )
 
-// Verdict is the name of a stored reply's only member.
+// Verdict is the name of the member of a stored reply that says how the call has ended.
 type Verdict string
 
 // The verdicts.
@@ -48,4 +49,22 @@ func (v Verdict) With(value any) (data store.Object, err error) {
 func (v Verdict) To(e *store.Event) store.Reply {
 	r, _ := v.Encode(e, true) // which always fits
 	return r
+}
+
+// shapeKey follows the value of a reply that a struct has written. Release 0.13 ignores it.
+const shapeKey = "shape"
+
+// SetShape adds the shape of its value to the data of a reply.
+func SetShape(data *store.Object, shape statejson.Shape) {
+	if shape != "" {
+		_ = data.Set(shapeKey, string(shape))
+	}
+}
+
+// ShapeIn returns what [SetShape] has added to the data of a reply, or "".
+func ShapeIn(data store.Object) (shape statejson.Shape) {
+	if data.Has(shapeKey) {
+		_, _ = data.Get(shapeKey, &shape) // A broken mark counts as none.
+	}
+	return shape
 }

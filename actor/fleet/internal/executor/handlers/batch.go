@@ -273,7 +273,7 @@ func (ex *Executor) NewStep(e *store.InboxEntry) *effects.Step {
 	memory.step = effects.Step{
 		ID:      ex.id,
 		Attempt: e.Attempts + 1,
-		Event:   e.Event,
+		Event:   record.WithAccepted(e),
 		Commit:  store.Commit{Execution: &memory.execution},
 		Memo:    &ex.memo,
 		Family:  &ex.batch.family,

@@ -3,10 +3,12 @@ package invoke
 import (
 	"bytes"
 	"cmp"
+	"context"
 	"encoding/json"
 	"fmt"
 	"reflect"
 
+	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/actor/fleet/internal/rules/fault"
 	"github.com/quorate/quorate/internal/json/statejson"
 	"github.com/quorate/quorate/internal/json/strictjson"
@@ -37,7 +39,7 @@ func EncodeCheckpoint[T any](value T) (Value, error) {
 }
 
 // DecodeCheckpoint decodes the stored value of the checkpoint name.
-func DecodeCheckpoint[T any](name string, stored Value) (T, error) {
+func DecodeCheckpoint[T any](ctx context.Context, name string, stored Value) (T, error) {
 	var value, zero T
 	var compact bytes.Buffer
 	err := json.Compact(&compact, []byte(stored.Text)) // Another program may have written the row, with any whitespace.
@@ -48,8 +50,9 @@ func DecodeCheckpoint[T any](name string, stored Value) (T, error) {
 		err = fmt.Errorf("the stored value does not fit %s: %w", reflect.TypeFor[T](), err)
 		return zero, CheckpointError(name, fault.BadValue(err))
 	}
-	from := statejson.Origin{Shape: cmp.Or(stored.Shape, statejson.Plain), IsResult: true}
-	if err := statejson.CheckRenamed(compact.String(), reflect.TypeFor[T](), from); err != nil {
+	from := statejson.Origin{Shape: cmp.Or(stored.Shape, statejson.Plain)}
+	err = statejson.CheckRenamed(compact.String(), reflect.TypeFor[T](), from)
+	if err != nil && !record.AcceptedFor(CallOf(ctx).Event).Covers(err) {
 		return zero, CheckpointError(name, fault.BadValue(err))
 	}
 	return value, nil

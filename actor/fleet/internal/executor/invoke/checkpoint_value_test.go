@@ -3,6 +3,7 @@ package invoke_test
 import (
 	"context"
 	"errors"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -89,9 +90,10 @@ func TestACheckpointWithARenamedFieldParksItsWork(t *testing.T) {
 	}
 	fleets(t, func(t *testing.T, f *fleettest.Fleet) {
 		type change struct{ Writer, Reader string }
+		var isRetried atomic.Bool
 		code := func(ctx context.Context, c change, usesMemo bool) (none struct{}, _ error) {
 			switch {
-			case fleet.Current(ctx).Attempt == 1:
+			case fleet.Current(ctx).Attempt == 1 && !isRetried.Load():
 				return none, errors.Join(writers[c.Writer].write(ctx), errors.New("down"))
 			case usesMemo:
 				return none, readers[c.Reader].memo(ctx)
@@ -127,9 +129,19 @@ func TestACheckpointWithARenamedFieldParksItsWork(t *testing.T) {
 		f.Advance(time.Minute)
 		for id, isParked := range parks {
 			if isParked {
-				harness.TheParked(t, f, id, `checkpoint "quote"`, "it has Amount but no Cents")
+				harness.TheParked(t, f, id, `checkpoint "quote"`, "it has Amount", "but no Cents")
 			} else if waiting := f.Waiting(id); len(waiting) > 0 {
 				t.Errorf("%s has not finished: %v", id, waiting)
+			}
+		}
+
+		isRetried.Store(true)
+		_, err = f.RetryJobs(t.Context(), fleet.JobQuery{States: []fleet.JobState{fleet.JobParked}})
+		must(t, err)
+		f.Advance(time.Minute)
+		for id := range parks {
+			if waiting := f.Waiting(id); len(waiting) > 0 {
+				t.Errorf("the retry of %s has not accepted the checkpoint: %v", id, waiting)
 			}
 		}
 	})

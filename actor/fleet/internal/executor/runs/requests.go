@@ -1,7 +1,6 @@
 package runs
 
 import (
-	"encoding/json"
 	"errors"
 	"fmt"
 
@@ -18,8 +17,9 @@ import (
 // effects, children, calls and replies.
 
 // Show implements [turn.Journal]. The value becomes the execution's state with the next commit.
-func (t *runTurn) Show(value json.RawMessage) (err error) {
-	t.pending.Commit.Execution.Context, err = record.Pack(value)
+func (t *runTurn) Show(value turn.Input) (err error) {
+	record.ShownMark.Set(t.pending.Commit.Execution, value.Shape)
+	t.pending.Commit.Execution.Context, err = record.Pack(value.JSON)
 	return err
 }
 
@@ -99,12 +99,13 @@ func (t *runTurn) LookUp(entries []*runlog.Entry, audit bool) ([]replies.Result,
 
 // Answer implements [turn.Questions]. It adds the reply to the next commit. If the question was not sent as a call,
 // nobody waits for a reply, and Answer does nothing.
-func (t *runTurn) Answer(e turn.Event, value json.RawMessage) error {
+func (t *runTurn) Answer(e turn.Event, value turn.Input) error {
 	if !record.IsCall(&e.Event) {
 		return nil
 	}
-	r, err := replies.CallReplied.Encode(&e.Event, value)
+	r, err := replies.CallReplied.Encode(&e.Event, value.JSON)
 	if err == nil {
+		replies.SetShape(&r.Data, value.Shape)
 		replies.Add(&t.pending.Commit, &e.Event, r)
 	}
 	return err

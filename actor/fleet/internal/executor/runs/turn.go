@@ -187,7 +187,7 @@ const failureMember = "$error"
 
 // Finish implements [turn.Journal]. It prepares the commit that ends the run as done, cancelled or failed. For a child,
 // that commit also carries the result or the failure for the parent.
-func (t *runTurn) Finish(h runlog.Header, changed []*runlog.Entry, result json.RawMessage) (err error) {
+func (t *runTurn) Finish(h runlog.Header, changed []*runlog.Entry, result turn.Input) (err error) {
 	s, x := t.pending, t.pending.Commit.Execution
 	hasSucceeded := h.Failure == nil
 	isChild := x.ParentID != ""
@@ -195,7 +195,8 @@ func (t *runTurn) Finish(h runlog.Header, changed []*runlog.Entry, result json.R
 	case hasSucceeded:
 		// The result replaces the state from Show in x.Context, so that state is first copied to the history.
 		s.Check(fault.Permanent(record.KeepShown(x)))
-		x.Context, err = record.Pack(result)
+		record.ResultMark.Set(x, result.Shape)
+		x.Context, err = record.Pack(result.JSON)
 		if isChild {
 			s.Result(x.Context)
 		}
@@ -276,7 +277,9 @@ func (t *runTurn) takeChildEnd(e *store.Event) ([]turn.ChildEnd, error) {
 		return nil, fault.Permanent(err)
 	}
 	t.pending.Changed[0].Child.Result = store.Object{} // The journal stores the result, so the row need not.
-	return []turn.ChildEnd{childEnd(c)}, nil
+	end := childEnd(c)
+	end.Shape = record.PayloadOf(e).Shape
+	return []turn.ChildEnd{end}, nil
 }
 
 // childEnd converts a finished child to the result or error that the workflow's function gets.

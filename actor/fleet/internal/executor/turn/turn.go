@@ -77,7 +77,7 @@ type Journal interface {
 	// Handler must return Suspend's error.
 	Suspend(h runlog.Header, changed []*runlog.Entry) error
 	// Finish is like Suspend, but the commit ends the run.
-	Finish(h runlog.Header, changed []*runlog.Entry, result json.RawMessage) error
+	Finish(h runlog.Header, changed []*runlog.Entry, result Input) error
 	// Continue is like Suspend, but entries replace the whole journal.
 	Continue(h runlog.Header, entries []*runlog.Entry) error
 	// Rescue stores only the outcomes of steps, after Save has failed with why, a conflict or a refusal. It stores the
@@ -87,7 +87,7 @@ type Journal interface {
 	// [Inbox.Cancelled] is closed when the suspension ends.
 	Rescue(why error, changed []*runlog.Entry) (mayFinish bool)
 	// Show sets the state that the next commit stores.
-	Show(value json.RawMessage) error
+	Show(value Input) error
 }
 
 // Steps runs the code of steps, and collects the effects that the code requests.
@@ -116,7 +116,7 @@ type Steps interface {
 // Questions replies to questions, which are the events that a run's function answers.
 type Questions interface {
 	// Answer replies to a question with the next commit.
-	Answer(e Event, value json.RawMessage) error
+	Answer(e Event, value Input) error
 	// Reject replies to a question with the rejection why. The reply is stored by the commit that removes the question,
 	// or that names it in [runlog.Header.EventInProgress]. If why is not a rejection, or nobody waits for a reply,
 	// Reject returns an error that matches record.ErrRefused.
@@ -227,7 +227,7 @@ type Effects struct {
 	Refused func(refusal error) (failed *runlog.Entry, parking error)
 }
 
-// Input is the input of a child or call.
+// Input is an encoded value with the shape of its type, such as the input of a child or call.
 type Input struct {
 	JSON  json.RawMessage
 	Shape statejson.Shape // see [record.Payload]
@@ -237,6 +237,7 @@ type Input struct {
 type ChildEnd struct {
 	ID    string
 	Value json.RawMessage
+	Shape statejson.Shape
 	Error *runlog.Error
 	// IsCancelled is true if Error only reports that the child was cancelled, and was not returned by the child.
 	IsCancelled bool

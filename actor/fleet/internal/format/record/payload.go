@@ -3,12 +3,9 @@ package record
 import (
 	"fmt"
 	"reflect"
-	"slices"
 	"strings"
 	"sync"
 
-	"github.com/quorate/quorate/internal/base/errortext"
-	"github.com/quorate/quorate/internal/json/jsontype"
 	"github.com/quorate/quorate/internal/json/statejson"
 	"github.com/quorate/quorate/store"
 )
@@ -71,10 +68,17 @@ func ShapeOf(v any) statejson.Shape {
 type Payload struct {
 	Data  store.Object
 	Shape statejson.Shape
+	// Accepted is what operators have accepted for the event whose handler reads the payload.
+	Accepted Accepted
 }
 
 // PayloadOf returns the payload of an event.
-func PayloadOf(e *store.Event) Payload { return Payload{e.Data, shapeIn(e.Meta)} }
+func PayloadOf(e *store.Event) Payload {
+	if shape, ok := loneShape(e.Meta); ok {
+		return Payload{Data: e.Data, Shape: shape}
+	}
+	return Payload{e.Data, shapeIn(e.Meta), AcceptedIn(e)}
+}
 
 // PackPayload is [Pack] that refuses a value of which JSON would leave out a field.
 func PackPayload(v any) (Payload, error) {
@@ -82,7 +86,7 @@ func PackPayload(v any) (Payload, error) {
 	if err == nil {
 		err = statejson.CheckSkipped(v)
 	}
-	return Payload{data, ShapeOf(v)}, err
+	return Payload{Data: data, Shape: ShapeOf(v)}, err
 }
 
 // NewPayload is [PackPayload] for a value that must encode to an object. A Payload is returned unchanged, and nil
@@ -98,7 +102,7 @@ func NewPayload(v any) (Payload, error) {
 	if err := statejson.CheckSkipped(v); err != nil {
 		return Payload{}, &store.InvalidError{Field: "data", Reason: "cannot be encoded: " + err.Error()}
 	}
-	return Payload{data, ShapeOf(v)}, nil
+	return Payload{Data: data, Shape: ShapeOf(v)}, nil
 }
 
 // PutInto makes p the data of e, whose Kind must already be set. The fleet's own events are never marked as typed.
@@ -109,12 +113,13 @@ func (p Payload) PutInto(e *store.Event) {
 	}
 }
 
-// CheckNames returns an [ErrOtherInput] if the payload is typed, and one of its fields seems to have another name in t.
+// CheckNames returns an [ErrOtherInput] if the payload is typed, and [statejson.CheckRenamed] refuses it for t,
+// unless an operator has accepted that.
 func (p Payload) CheckNames(t reflect.Type) error {
 	if p.Shape == "" {
 		return nil
 	}
-	if err := statejson.CheckRenamed(Unpack(p.Data), t, statejson.Origin{Shape: p.Shape}); err != nil {
+	if err := p.Shape.Check(Unpack(p.Data), t); err != nil && !p.Accepted.Covers(err) {
 		return fmt.Errorf("%w: %w", ErrOtherInput, err)
 	}
 	return nil
@@ -127,26 +132,32 @@ func KeepPayload(x *store.Execution, p Payload) {
 }
 
 // KeptPayload returns the payload that [KeepPayload] has stored in x.
-func KeptPayload(x *store.Execution) Payload { return Payload{x.Context, shapeIn(x.History)} }
-
-// ErrIfAllLost returns an error if decoded is a struct with fields, and none of them matches a member of o. That
-// happens when the fields were renamed.
-func ErrIfAllLost(o store.Object, decoded any) error {
-	v := reflect.ValueOf(decoded)
-	for v.Kind() == reflect.Pointer {
-		v = v.Elem()
-	}
-	if v.Kind() != reflect.Struct || v.NumField() == 0 || !v.IsZero() { // the common case
-		return nil
-	}
-	t, stored := jsontype.Of(v.Type()), o.Keys()
-	if len(t.Members) == 0 || len(stored) == 0 {
-		return nil
-	}
-	decodedByFields := !t.Is(jsontype.Unmarshaler) && Unpack(o) == o.Raw()
-	isKnown := func(name string) bool { return t.Member(name) != nil }
-	if !decodedByFields || slices.ContainsFunc(stored, isKnown) {
-		return nil
-	}
-	return fmt.Errorf("the type %s knows none of its fields: %s", t.Type, errortext.Storable(strings.Join(stored, ", "), 200))
+func KeptPayload(x *store.Execution) Payload {
+	return Payload{Data: x.Context, Shape: shapeIn(x.History)}
 }
+
+// Mark is a key of History that holds the shape of a value other than the state. Release 0.13 wrote none.
+type Mark string
+
+// The marks.
+const (
+	ResultMark Mark = "quorate_result_typed"
+	ShownMark  Mark = "quorate_shown_typed" // of the value that a run shows
+)
+
+// Of returns the shape, or "".
+func (m Mark) Of(x *store.Execution) statejson.Shape {
+	return statejson.Shape(get[string](x.History, string(m)))
+}
+
+// Set replaces the shape. An empty shape removes the mark.
+func (m Mark) Set(x *store.Execution, shape statejson.Shape) {
+	if shape == "" {
+		x.History.Delete(string(m))
+	} else {
+		_ = x.History.Set(string(m), string(shape))
+	}
+}
+
+// MarkChildEnd stores the shape of the child's result in the event that reports its end, where [PayloadOf] finds it.
+func MarkChildEnd(end *store.Event, result statejson.Shape) { setShape(&end.Meta, result) }

@@ -213,9 +213,9 @@ type Entry struct {
 	Key string `json:"key,omitempty"`
 	// Digest is a hash of a child's name and input.
 	Digest string `json:"digest,omitempty"`
-	// MatchedType is true if a value from outside the run had the fields of the type that first read it.
-	// Otherwise Declared has the paths of that type's fields. Release 0.4 dropped the paths, and set MatchedType unless
-	// the value looked renamed.
+	// MatchedType is true if a type has read a value whose writer is unknown. Declared has the paths of that type's
+	// fields, unless the value shows them. Releases up to 0.13 set only one of the two. Release 0.4 dropped the paths, and
+	// set MatchedType unless the value looked renamed.
 	MatchedType bool     `json:"fitted,omitempty"`
 	Declared    []string `json:"declared,omitempty"`
 	// Shape is that of the type that has written the value, or else of the type that first read it. Releases up to 0.12

@@ -142,12 +142,28 @@ func (e *Error) Misfit(of reflect.Type) error {
 	return e.Typed[i].decode(reflect.New(of))
 }
 
+// Converted returns a copy of e in which the causes that have the name of a type are stored as that type writes them.
+func (e *Error) Converted(of reflect.Type) *Error {
+	converted := *e
+	converted.Typed = slices.Clone(e.Typed)
+	for i, t := range e.Typed {
+		p := reflect.New(of).Interface()
+		if t.Type != typeName(of) || strictjson.Unmarshal(string(t.Value), p) != nil {
+			continue
+		}
+		if text, err := strictjson.Marshal(p); err == nil {
+			converted.Typed[i].Value, converted.Typed[i].Shape = json.RawMessage(text), statejson.ShapeOf(of)
+		}
+	}
+	return &converted
+}
+
 // decode decodes t.Value into the variable that p points to.
 func (t Typed) decode(p reflect.Value) error {
 	if err := strictjson.Unmarshal(string(t.Value), p.Interface()); err != nil {
 		return fmt.Errorf("the value does not fit %s: %w", p.Type().Elem(), err)
 	}
-	return statejson.CheckRenamed(string(t.Value), p.Type().Elem(), statejson.Origin{Shape: t.Shape, IsResult: true})
+	return statejson.CheckRenamed(string(t.Value), p.Type().Elem(), statejson.Origin{Shape: t.Shape})
 }
 
 // As finds a cause that is among Typed.

@@ -27,6 +27,8 @@ type Standing struct {
 	Phase string
 	// At is where a listed run stands, if that is known.
 	At record.Position
+	// AwaitsCode is true if its next event waits for a type that fits a stored value.
+	AwaitsCode bool
 }
 
 // String returns the status, as in "running" or "suspended (halted)", or else the state of a job.
@@ -34,6 +36,8 @@ func (s Standing) String() string {
 	name := strings.ToLower(string(s.Status))
 	if name == "" {
 		return "unreadable"
+	} else if s.AwaitsCode {
+		return name + " (waits for other code)"
 	} else if s.Phase == "" && s.At.State == record.StepWaiting {
 		return name + " (" + record.WaitingForWorker + ")"
 	} else if s.Phase == "" || s.Phase == name {
@@ -156,7 +160,7 @@ func noteCancelledRuns(ctx context.Context, f *fleet.Fleet, list []store.Summary
 	})
 	return visitLoaded(ctx, f, atWork, func(x *store.Execution) {
 		if isCancelledRun(x) {
-			all[x.ID] = Standing{all[x.ID].Status, record.Cancelling, all[x.ID].At}
+			all[x.ID] = Standing{Status: all[x.ID].Status, Phase: record.Cancelling, At: all[x.ID].At}
 		}
 	})
 }
@@ -210,8 +214,13 @@ func (q Executions) Standings(ctx context.Context, f *fleet.Fleet, list []store.
 				return nil, err
 			}
 			for _, e := range urgent {
+				if record.RefusedValue(&e) != "" {
+					s := all[e.ExecutionID]
+					s.AwaitsCode = true
+					all[e.ExecutionID] = s
+				}
 				if e.Event.Kind == record.CancelKind && !e.Event.CreatedTime.Before(sent[e.ExecutionID]) { // it does not cover what was sent after it
-					all[e.ExecutionID] = Standing{all[e.ExecutionID].Status, record.Cancelling, all[e.ExecutionID].At}
+					all[e.ExecutionID] = Standing{Status: all[e.ExecutionID].Status, Phase: record.Cancelling, At: all[e.ExecutionID].At}
 				}
 			}
 			if len(urgent) < requests.Limit {

@@ -19,7 +19,6 @@ func TestJobWithOptionalFieldsRunsOnAnyPayload(t *testing.T) {
 		Tenant *string
 		DryRun bool
 	}
-	var log harness.Logbook
 	fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {
 		ran := 0
 		fleet.Job(f.Fleet, "sweep", func(context.Context, options) (int, error) { ran++; return 0, nil })
@@ -34,10 +33,7 @@ func TestJobWithOptionalFieldsRunsOnAnyPayload(t *testing.T) {
 		if left := f.Waiting("renamed"); ran != 4 || len(left) != 1 || !left[0].Parked {
 			t.Errorf("%d have run, and the one with a renamed field has %v", ran, left)
 		}
-	}, log.Option())
-	if got := log.Lines("definition=sweep"); len(got) != 2 || !strings.Contains(got[1], "area") {
-		t.Errorf("the warnings: %q", got)
-	}
+	})
 }
 
 func TestTickThatIsRemovedWithItsScheduleIsLogged(t *testing.T) {

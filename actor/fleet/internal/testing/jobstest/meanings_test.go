@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"log/slog"
 	"slices"
 	"strings"
 	"sync/atomic"
@@ -15,7 +14,6 @@ import (
 	"github.com/quorate/quorate/actor/fleet/fleettest"
 	"github.com/quorate/quorate/actor/fleet/flow"
 	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
-	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store"
 )
 
@@ -153,7 +151,6 @@ func TestCallInAStepFailsAtOnce(t *testing.T) {
 
 func TestPayloadOfWhichNoFieldIsKnown(t *testing.T) {
 	type payment struct{ Amount, Fee int }
-	var log testkit.Buffer
 	fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {
 		var ran harness.Recorder[int]
 		fleet.Job(f.Fleet, "charge", func(_ context.Context, p *payment) (none, error) { ran.Add(p.Amount); return none{}, nil })
@@ -177,8 +174,5 @@ func TestPayloadOfWhichNoFieldIsKnown(t *testing.T) {
 		if got := ran.All(); !slices.Equal(got, []int{3, 0, 0, -1, -2, -2}) {
 			t.Errorf("ran %v", got)
 		}
-		if n := strings.Count(log.String(), "kind=pay"); n != 1 {
-			t.Errorf("%d warnings in %s", n, log.String())
-		}
-	}, fleet.WithLogger(slog.New(slog.NewTextHandler(&log, nil))))
+	})
 }

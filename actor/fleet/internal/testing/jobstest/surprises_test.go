@@ -2,7 +2,6 @@ package jobstest
 
 import (
 	"context"
-	"encoding/json"
 	"errors"
 	"log/slog"
 	"strings"
@@ -22,35 +21,6 @@ import (
 func openWithLog(t *testing.T, eng engine.Engine) (*fleet.Fleet, *testkit.Buffer) {
 	log := new(testkit.Buffer)
 	return open(t, eng, fleet.WithLogger(slog.New(slog.NewTextHandler(log, nil)))), log
-}
-
-func TestAFieldThatGetsNothingBesideAnUnknownKeyIsReported(t *testing.T) {
-	type Customer struct{ CustomerID int64 }
-	type order struct {
-		ID int64
-		Customer
-		Note *string
-	}
-	for payload, warnings := range map[string]int{
-		`{"id":1,"customer_id":7}`:             1,
-		`{"id":1,"customerid":7,"region":3}`:   0,
-		`{"id":1,"customerid":0,"region":3}`:   0,
-		`{"id":1}`:                             0,
-		`{"id":1,"customerid":7,"remark":"a"}`: 0,
-	} {
-		inMemory(t, func(t *testing.T, eng engine.Engine) {
-			f, log := openWithLog(t, eng)
-			fleet.Job(f, "ship", func(context.Context, order) (int, error) { return 0, nil })
-			run(t, f)
-			for _, id := range []string{"a", "b"} {
-				harness.Send(t, t.Context(), fleet.NewMethod[json.RawMessage, int](f, "ship", fleet.Start), id, json.RawMessage(payload))
-			}
-			until(t, "both are done", func() bool { return count(t, f, "executions WHERE quorate_list='DONE'") == 2 })
-			if strings.Count(log.String(), "WARN") != warnings || strings.Count(log.String(), "has customer_id but no CustomerID") != warnings {
-				t.Errorf("%s: %s", payload, log)
-			}
-		})
-	}
 }
 
 func TestAnAmbiguousRateIsRefused(t *testing.T) {

@@ -17,7 +17,7 @@ import (
 )
 
 // This file is the operation payout. Its amounts are in the inputs of a job and of a workflow, and in a state. A deployment
-// renames their field, and the other version always comes back. So each amount has to wait for code that can read it.
+// renames their field or moves it into a struct, and the other version always comes back. So each amount has to wait for code that can read it.
 
 const payout kind = "payout"
 
@@ -43,7 +43,7 @@ func TestRenamedFieldChangesNoResult(t *testing.T) {
 
 func judgeRenamed(db engine.Engine, seed uint64, tell func(result)) error {
 	g := newGenerator(seed)
-	g.insert(operation{kind: payout, name: g.name(string(payout)), final: true})
+	g.insert(operation{kind: payout, name: g.name(string(payout)) + pick(g.Rand, "", moved), final: true})
 	return judgeDisturbances(db, g.program, func(c course) []disturbance {
 		places := slices.DeleteFunc(c.visits, func(v visit) bool { return !strings.HasPrefix(v.Name, string(payout)) })
 		all := []disturbance{
@@ -69,15 +69,25 @@ type (
 		For   string
 		Total int
 	}
+	movedAmount struct {
+		For   string
+		Price struct{ Cents int }
+	}
 )
+
+// moved ends the name of an operation whose field moves into a struct.
+const moved = "-moved"
 
 func (p *process) hasRenamed() bool { return p.renames && p.version == current }
 
-func (p *process) definePayouts(operation) {
-	if p.hasRenamed() {
-		definePayouts(p, func(a *renamedAmount) (*string, *int) { return &a.For, &a.Total })
-	} else {
+func (p *process) definePayouts(o operation) {
+	switch {
+	case !p.hasRenamed():
 		definePayouts(p, func(a *amount) (*string, *int) { return &a.For, &a.Cents })
+	case strings.HasSuffix(o.name, moved):
+		definePayouts(p, func(a *movedAmount) (*string, *int) { return &a.For, &a.Price.Cents })
+	default:
+		definePayouts(p, func(a *renamedAmount) (*string, *int) { return &a.For, &a.Total })
 	}
 }
 
@@ -107,7 +117,9 @@ func definePayouts[A any](p *process, fields func(*A) (purpose *string, cents *i
 func (f *function) payOut(o operation) error {
 	_, err := flow.Do(f.r, o.name, func(ctx context.Context, _ string) (bool, error) {
 		var in any = amount{o.name + " of the run", 700}
-		if f.hasRenamed() {
+		if f.hasRenamed() && strings.HasSuffix(o.name, moved) {
+			in = movedAmount{o.name + " of the run", struct{ Cents int }{700}}
+		} else if f.hasRenamed() {
 			in = renamedAmount{o.name + " of the run", 700}
 		}
 		return true, fleet.SendTo(ctx, fleet.NewMethod[any, string](f.fleet, "payout", fleet.Start), path.Join(f.tenant, o.name), in)

@@ -1,0 +1,53 @@
+package statejson
+
+import (
+	"fmt"
+	"reflect"
+	"slices"
+	"strings"
+
+	"github.com/quorate/quorate/internal/json/jsontype"
+	"github.com/quorate/quorate/internal/json/strictjson"
+)
+
+// Nothing tells which fields an unknown writer had, so its JSON is judged by its values.
+
+// CheckKnown returns an error if text is an object of which the struct t has no field, and one of its values suits a
+// field that t requires. A field is optional if it has omitempty or omitzero, or is a pointer or an interface.
+func CheckKnown(text string, t reflect.Type) error {
+	p := place{t: formOfText(text, t).Deref()}
+	if !isStruct(p.t) || len(p.t.Members) == 0 {
+		return nil
+	}
+	c := compareFields(withFieldsMoved(text, p.t), p, Origin{})
+	isRequired := func(f *jsontype.Field) bool {
+		return f.Type.Kind() != reflect.Pointer && f.Type.Kind() != reflect.Interface
+	}
+	if c.found > 0 || !slices.ContainsFunc(c.absent, func(f *jsontype.Field) bool { return isRequired(f) && c.suitsLost(f) }) {
+		return nil
+	}
+	return fmt.Errorf("the value does not fit %s, which has none of its fields: %.300s; declare one of them in the type", t, strings.Join(c.lostPaths(), ", "))
+}
+
+// guessRenamed returns an error if the struct has none of the object's fields, or a lost value suits a new field.
+func (c fields) guessRenamed(root reflect.Type) error {
+	added := c.paths(c.suitsLost)
+	if c.found == 0 && !slices.ContainsFunc(c.absent, c.wasLeftOut) {
+		added = c.paths(func(f *jsontype.Field) bool { return !f.IsNew })
+	}
+	if len(c.lost) == 0 || len(added) == 0 {
+		return nil
+	}
+	return newRenamedError(root, c.lostPaths(), added)
+}
+
+// suitsLost reports whether an absent field is new, and would take one of the lost values.
+func (c fields) suitsLost(f *jsontype.Field) bool {
+	return c.isNew(f) && slices.ContainsFunc(c.lost, func(lost lostField) bool {
+		if strictjson.UnmarshalWithin(f.Type, lost.value, reflect.New(f.Type.Type).Interface()) != nil {
+			return false
+		}
+		t := f.Type.Deref() // Any object decodes into any struct, so they must have a field in common.
+		return !isStruct(t) || compareFields(lost.value, place{t: t}, Origin{}).found > 0
+	})
+}

@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"github.com/quorate/quorate/actor"
+	"github.com/quorate/quorate/actor/fleet/internal/executor/invoke"
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/actor/fleet/internal/report/overtime"
 	"github.com/quorate/quorate/internal/base/names"
@@ -16,6 +17,9 @@ import (
 // A running [Job] or workflow step has its context cancelled. A running handler is not interrupted: the
 // request is handled after the handler returns, ahead of the execution's other events. Use [Fleet.Terminate]
 // if you cannot wait. A job is cancelled within seconds even while its definition is paused.
+//
+// A job can replace itself: it calls Cancel with its own context and id, and then enqueues its successor. That request
+// does not cancel the job's context, or what the job enqueues afterwards. It takes effect when the job returns.
 //
 // If the definition has an [OnCancel] handler, that handler decides what happens. Otherwise the execution and
 // its children are cancelled. If the execution does not exist and no event is waiting to create it, the
@@ -35,6 +39,9 @@ import (
 // a deadline. Unlike Cancel, it waits for earlier events, for a run's executing steps, and for a parked run
 // to be retried. With [WithReuse], it may cancel a later run at the same id.
 func (f *Fleet) Cancel(ctx context.Context, definition, id string) *actor.DoneFuture {
+	if call := invoke.CallOf(ctx); call != nil && call.IsRunningJob(f.store, definition, id) {
+		return call.CancelOwnJob(ctx)
+	}
 	return f.process.SendUrgent(ctx, definition, id, record.CancelKind, nil)
 }
 

@@ -120,14 +120,17 @@ func EnqueueTo[In, Out any](ctx context.Context, m *Method[In, Out], in In, opts
 }
 
 func (a *address) enqueueTo(ctx context.Context, in any, opts []SendOption) (Receipt, error) {
+	call := invoke.CallOf(ctx)
 	// Work that release 0.13 has stored passes its tenant on only here.
-	if call := invoke.CallOf(ctx); call != nil && call.Tenant.Prefix != "" {
+	if call != nil && call.Tenant.Prefix != "" {
 		inherit := func(s *sending) { s.tenant = record.Tenant{Prefix: call.Tenant.Prefix, Origin: record.Inherited} }
 		opts = append([]SendOption{inherit}, opts...)
 	}
 	s, err := a.newEnqueuing(ctx, in, opts)
 	if err == nil && s.subject != "" {
 		err = a.Fleet.checkSuccessor(ctx, &s)
+	} else if err == nil && call != nil && Current(ctx).Definition == a.Definition {
+		err = markIfReplacement(call, &s)
 	}
 	if err := invoke.Send(ctx, &a.Fleet.process, s.Send, s.once, err); err != nil {
 		return Receipt{}, err
@@ -150,8 +153,7 @@ func (a *address) newEnqueuing(ctx context.Context, in any, opts []SendOption) (
 	}
 	a.Fleet.addPrefix(ctx, &s)
 	if s.subject != "" {
-		a.Fleet.markIfSuccessor(ctx, &s)
-		err = a.Fleet.claimSubject(ctx, &s)
+		err = cmp.Or(a.Fleet.markIfSuccessor(ctx, &s), a.Fleet.claimSubject(ctx, &s))
 	} else if s.At.IsZero() {
 		record.MarkNewID(&s.Event)
 	}

@@ -281,8 +281,7 @@ func (f *Fleet) prepare(ctx context.Context, definition, id, kind string, data a
 		option.Apply(&changed, opts)
 		s = changed
 	}
-	f.markIfSuccessor(ctx, &s)
-	err = cmp.Or(s.invalid, f.process.Complete(ctx, &s.Send))
+	err = cmp.Or(s.invalid, f.markIfSuccessor(ctx, &s), f.process.Complete(ctx, &s.Send))
 	return s, err
 }
 

@@ -23,7 +23,7 @@ import (
 // # Jobs
 //
 // New jobs for a subject are dropped as duplicates until the existing job ends, is parked, or its cancellation is
-// requested. To replace a job, cancel it and enqueue again. A running job may itself enqueue one job for its own
+// requested. To replace a job, cancel it and enqueue again, even from within that job. A running job may itself enqueue one job for its own
 // subject, which runs after it. Jobs for one subject run one at a time, even if an old job is retried while a newer
 // one runs.
 //
@@ -106,11 +106,21 @@ func (f *Fleet) checkSuccessor(ctx context.Context, s *sending) error {
 	return nil
 }
 
-// markIfSuccessor applies [record.MarkSuccessor] to a start that a running job sends to its own id.
-func (f *Fleet) markIfSuccessor(ctx context.Context, s *sending) {
+// markIfSuccessor decides which requests to cancel cover a start that a running job sends to its own id.
+func (f *Fleet) markIfSuccessor(ctx context.Context, s *sending) error {
 	call := invoke.CallOf(ctx)
 	if call == nil || s.Event.Kind != Start || !call.IsRunningJob(f.store, s.DefinitionID, s.ExecutionID) {
-		return
+		return nil
 	}
 	record.MarkSuccessor(&s.Event, call.Event)
+	return markIfReplacement(call, s)
+}
+
+// markIfReplacement keeps a job's own request to cancel from covering a start that the job sends afterwards.
+func markIfReplacement(call *invoke.Call, s *sending) error {
+	request, err := call.ReplacedAt()
+	if request > 0 {
+		record.MarkReplacement(&s.Event, request)
+	}
+	return err
 }

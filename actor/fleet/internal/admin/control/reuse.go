@@ -94,7 +94,7 @@ func (o Operator) CancelEventsBefore(ctx context.Context, x *store.Execution, re
 	if err != nil {
 		return err
 	}
-	err = o.cancelEventsUpTo(ctx, x, request.Seq)
+	err = o.cancelEventsUpTo(ctx, x, record.LastCancelledBy(request))
 	record.SetCancelSnapshot(x, snapshot)
 	return err
 }

@@ -27,13 +27,14 @@ func (ex *Executor) cancelSuccessors(s *effects.Step, job *store.InboxEntry) {
 		return
 	}
 	// The worker may not have heard of the request yet. One that is stored after this read finds the job finished.
-	request, err := ex.inbox.FindLasting(ex.ctx, func(e *store.InboxEntry) bool { return lifecycle.InterruptsJob(e, job) })
+	requests, err := ex.inbox.Lasting(ex.ctx, func(e *store.InboxEntry) bool { return lifecycle.CancelsJob(e, job) })
 	s.Check(fault.Unreachable(err))
-	if request == nil {
+	if len(requests) == 0 {
 		return
 	}
 	for _, send := range s.Commit.Sends {
-		if isSuccessor(send) {
+		replacedAt := record.SeqOf(&store.InboxEntry{Send: send}) // 0 without record.MarkReplacement
+		if isSuccessor(send) && replacedAt < slices.Max(requests) {
 			s.SendUrgent(send.DefinitionID, send.ExecutionID, record.CancelKind)
 		}
 	}

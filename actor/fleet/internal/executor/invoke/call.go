@@ -7,6 +7,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/quorate/quorate/actor"
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/actor/fleet/internal/process"
 	"github.com/quorate/quorate/actor/fleet/internal/rules/fault"
@@ -34,12 +35,13 @@ type Call struct {
 
 	task              *Task
 	cancel            context.CancelCauseFunc
-	observed          *process.Handling           // what the observer is told; nil without an observer
-	code              Code                        // the handler's attempt; the steps of a turn each have their own
-	isHung            atomic.Bool                 // the handler was still running well after its timeout
-	neededStoredEvent atomic.Bool                 // a direct call was stopped because it needs its event's row
-	checkpoints       atomic.Pointer[Checkpoints] // nil until the handler uses a checkpoint
-	emitter           atomic.Pointer[emitter]     // nil until the handler writes to its stream
+	observed          *process.Handling                // what the observer is told; nil without an observer
+	code              Code                             // the handler's attempt; the steps of a turn each have their own
+	isHung            atomic.Bool                      // the handler was still running well after its timeout
+	neededStoredEvent atomic.Bool                      // a direct call was stopped because it needs its event's row
+	checkpoints       atomic.Pointer[Checkpoints]      // nil until the handler uses a checkpoint
+	emitter           atomic.Pointer[emitter]          // nil until the handler writes to its stream
+	ownCancel         atomic.Pointer[actor.DoneFuture] // nil until a job cancels itself
 
 	mu    sync.Mutex  // keeps ExpireAfter from restarting a timer that End has stopped
 	timer *time.Timer // calls expire at the timeout

@@ -229,6 +229,29 @@ func MarkSuccessor(start *store.Event, job *store.InboxEntry) {
 	}
 }
 
+// OwnCancel is the data of a request to cancel that a running job has sent to its own id.
+type OwnCancel struct {
+	// Job is the sequence number of the job's start.
+	Job int64 `json:"quorate_by_job"`
+}
+
+// CancellingJob returns [OwnCancel.Job] of a request to cancel, or 0 if the request is somebody else's.
+func CancellingJob(request *store.InboxEntry) int64 {
+	return get[int64](request.Event.Data, "quorate_by_job")
+}
+
+// LastCancelledBy returns the highest [SeqOf] that a request to cancel covers.
+func LastCancelledBy(request *store.InboxEntry) int64 {
+	if CancellingJob(request) > 0 {
+		return request.Seq - 1 // The job's replacement counts under the request's number.
+	}
+	return request.Seq
+}
+
+// MarkReplacement is [MarkSuccessor] for a job that has cancelled itself, by the request with the given number. Only later
+// requests cover the start.
+func MarkReplacement(start *store.Event, request int64) { _ = start.Meta.Set(firstSeq, request) }
+
 // DuplicateChoice names the last duplicate that a unique job has merged.
 type DuplicateChoice struct {
 	// Seq is the duplicate's sequence number, or 0 if none was waiting when the job began.

@@ -19,7 +19,7 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// TestChains plays chains of jobs that fail, send mails and change their tenant, against a postBook.
+// TestChains plays chains of jobs that fail, send mails, replace themselves and change their tenant, against a postBook.
 func TestChains(t *testing.T) {
 	testkit.Slow(t)
 	refusals := 0
@@ -39,7 +39,7 @@ func generateChain(r *rand.Rand) []hop {
 	under := func() *string { return pick(r, nil, nil, nil, nil, new(""), new("acme/"), new("globex/")) }
 	chain := make([]hop, 1+r.IntN(4))
 	for i := range chain {
-		h := hop{Via: pick(r, viaEnqueue, viaEnqueueTo, viaSendTo), Under: under(), Failures: r.IntN(3)}
+		h := hop{Via: pick(r, viaEnqueue, viaEnqueueTo, viaSendTo, viaReplacing), Under: under(), Failures: r.IntN(3)}
 		h.ID = pick(r, "", "acme/", "acme/eu/", "globex/") + pick(r, "ann", "bob")
 		for range r.IntN(4) {
 			h.Mails = append(h.Mails, posting{pick(r, viaEnqueue, viaOnce, viaFor, viaEnqueueTo), under()})
@@ -119,8 +119,12 @@ func (p *chainProgram) run(ctx context.Context, w chainWork) error {
 
 func (p *chainProgram) start(ctx context.Context, w chainWork) error {
 	h := w.Hops[0]
-	if h.Via == viaSendTo {
+	switch own := fleet.Current(ctx).ID; h.Via {
+	case viaSendTo:
 		return fleet.SendTo(ctx, p.hops, h.ID, w)
+	case viaReplacing:
+		_, err := p.Cancel(ctx, "hop", own).Await(ctx)
+		return errors.Join(err, fleet.SendTo(ctx, p.hops, own, w))
 	}
 	return enqueueVia(ctx, posting{h.Via, h.Under}, p.hops, w)
 }

@@ -6,7 +6,7 @@ import "strings"
 
 // hop is one job of a chain.
 type hop struct {
-	// Via is how it is started. ID is for viaSendTo, and Under for the others.
+	// Via is how it is started. ID is for viaSendTo, and Under for the forms of Enqueue.
 	Via   via
 	ID    string
 	Under *string
@@ -29,6 +29,8 @@ const (
 	viaFor       via = "Enqueue with For"
 	viaEnqueueTo via = "EnqueueTo"
 	viaSendTo    via = "SendTo"
+	// viaReplacing starts a job at the id of the one before, which has cancelled itself.
+	viaReplacing via = "Cancel and SendTo"
 )
 
 // standing is what a job passes on.
@@ -48,6 +50,9 @@ func (s standing) enqueued(under *string) standing {
 
 func (s standing) next(h hop) standing {
 	switch {
+	case h.Via == viaReplacing:
+		s.isInherited = s.isInherited && s.tenant == ""
+		return s
 	case h.Via != viaSendTo:
 		return s.enqueued(h.Under)
 	case s.tenant != "" && strings.HasPrefix(h.ID, s.tenant):

@@ -103,7 +103,8 @@ func (f *Fleet) Parked(ctx context.Context, after int64, limit int) ([]store.Inb
 //
 // When you replay a parked event, it is handled ahead of its execution's other waiting events. Events that are
 // replayed together keep their order, and follow any that were replayed earlier. An event that is waiting for its
-// next attempt is tried immediately.
+// next attempt is tried immediately. If an event is parked or waits because a field may have been renamed (see [Job]),
+// Replay accepts the stored value.
 //
 // An execution that the event has halted (see [WithHalt]) continues by itself once the event succeeds, so you need not call
 // [Fleet.Resume].

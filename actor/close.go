@@ -47,7 +47,7 @@ func (s *Store) Close(ctx context.Context) error {
 	defer cancel()
 	s.closeOnce.Do(func() { close(s.closing) })
 	unsent := s.updates.drain(ctx)
-	queues := []func(context.Context) error{s.commits.batcher.Close, s.deletes.batcher.Close, s.loads.close, s.scans.close}
+	queues := []func(context.Context) error{s.commits.batcher.Close, s.deletes.batcher.Close, s.loads.close, s.sets.close, s.scans.close}
 	errs := make([]error, len(queues))
 	var wg sync.WaitGroup
 	for i, closeQueue := range queues {

@@ -11,11 +11,13 @@ import (
 // maxDeletes bounds a transaction of deletions, which delays commits on an engine with a single writer.
 const maxDeletes = 256
 
-// newDeletes returns the queue of deletions. They have their own, because a batch of them reads before it writes, and
-// commits must not wait for that.
-func newDeletes(st *store.Store, o *options, failures *failureReporter) (*writeQueue[*store.Write], error) {
+// newDeletes returns the queue of deletions, and of transactions that remove records. They have their own, because a batch
+// of them reads before it writes, and commits must not wait for that.
+func newDeletes(st *store.Store, o *options, failures *failureReporter, ws *watchers) (*writeQueue[*store.Write], error) {
 	deletes, err := newWriteQueue(o, databaseOf(st), cmp.Or(o.writeInFlight, st.Traits().Writers), writeBackend[*store.Write]{
-		apply:           st.Apply,
+		apply: func(ctx context.Context, writes []*store.Write, report func(int, error)) {
+			st.Apply(ctx, writes, ws.notifyBefore(writes, report))
+		},
 		id:              keyOf,
 		unknownError:    unknownErrorOf,
 		certainConflict: (*store.Write).Overtaken,

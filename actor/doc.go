@@ -13,7 +13,8 @@
 //		return nil
 //	}).Await(ctx)
 //
-// The examples of [Records] show a counter, a webhook that takes effect once, and a one-time token.
+// The examples of [Records] show a counter, a webhook that takes effect once, and a one-time token. [Store.Transact]
+// changes several records together.
 //
 // Reads and writes return a future immediately, and the store batches the operations of concurrent callers into few
 // database requests. Commits that queue up while a request is in flight are merged into one transaction, but each

@@ -81,3 +81,75 @@ func ExampleRecords_Delete() {
 	// <nil>
 	// true
 }
+
+// A transfer changes both accounts or neither, and takes effect once however often it is requested.
+func ExampleStore_Transact() {
+	ctx := context.Background()
+	s, closeStore := open(ctx)
+	defer closeStore()
+
+	type Account struct{ Balance int }
+	accounts := actor.RecordsOf[Account](s, "account")
+	accounts.Save(ctx, actor.Record[Account]{ID: "ann", Value: Account{Balance: 100}})
+	errNoFunds := errors.New("insufficient funds")
+
+	transfer := func(request, from, to string, amount int) error {
+		_, err := s.Transact(ctx, func(tx *actor.Tx) error {
+			in := accounts.In(tx)
+			err := in.Update(from, func(a *Account, c *store.Commit) error {
+				c.ProcessedEvent = request // a repeat fails with store.ErrGone
+				if a.Balance < amount {
+					return errNoFunds
+				}
+				a.Balance -= amount
+				return nil
+			})
+			if err != nil {
+				return err
+			}
+			return in.Upsert(to, func(a *Account, _ *store.Commit) error {
+				a.Balance += amount
+				return nil
+			})
+		}, from, to).Await(ctx)
+		return err
+	}
+	fmt.Println(transfer("first", "ann", "bob", 70))
+	fmt.Println(errors.Is(transfer("first", "ann", "bob", 70), store.ErrGone))
+	fmt.Println(transfer("second", "ann", "bob", 70))
+	bob, err := accounts.Load(ctx, "bob").Await(ctx)
+	fmt.Println(bob.Value.Balance, err)
+	// Output:
+	// <nil>
+	// true
+	// insufficient funds
+	// 70 <nil>
+}
+
+func ExampleRecords_In() {
+	ctx := context.Background()
+	s, closeStore := open(ctx)
+	defer closeStore()
+
+	type Account struct{ Balance int }
+	accounts := actor.RecordsOf[Account](s, "account")
+	const from, to = "ann", "bob"
+	accounts.Save(ctx, actor.Record[Account]{ID: from, Value: Account{Balance: 100}})
+	debit := func(a *Account, _ *store.Commit) error { a.Balance -= 30; return nil }
+	credit := func(a *Account, _ *store.Commit) error { a.Balance += 30; return nil }
+
+	_, err := s.Transact(ctx, func(tx *actor.Tx) error {
+		in := accounts.In(tx)
+		if err := in.Update(from, debit); err != nil {
+			return err
+		}
+		return in.Update(to, credit)
+	}, from, to).Await(ctx)
+	fmt.Println(err)
+
+	ann, _ := accounts.Load(ctx, from).Await(ctx)
+	fmt.Println(ann.Value.Balance) // The debit was not stored either.
+	// Output:
+	// execution "bob": not found
+	// 100
+}

@@ -141,6 +141,13 @@ func (r *Records[T]) update(ctx context.Context, id string, creates bool, fn fun
 	return convertFuture(r.set.update(ctx, id, creates, change), func(store.Committed) (T, error) { return *result, nil })
 }
 
+// Remove deletes a record and its data, as [store.Store.Delete] does, whatever the record's version. If several callers
+// remove a record, one succeeds, and the others get [store.ErrNotFound]. In other respects, the rules and errors of
+// [Records.Update] apply.
+func (r *Records[T]) Remove(ctx context.Context, id string) *DoneFuture {
+	return r.set.remove(ctx, id)
+}
+
 // Delete removes a loaded record and its data, as [store.Store.Delete] does. It checks the version like [Records.Save],
 // and fails with [store.ErrInvalid] if the record was not loaded. If several callers delete a record, one succeeds, and
 // the others get [store.ErrNotFound].

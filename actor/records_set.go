@@ -108,18 +108,17 @@ func (rs *recordSet) checkLoaded(ref recordRef) error {
 }
 
 func (rs *recordSet) update(ctx context.Context, id string, creates bool, fn func(*store.Commit) error) *UpdateFuture {
-	u := rs.s.newUpdate(ctx, id, fn)
-	u.creates = creates
-	if err := rs.checkDefinition(); err != nil {
-		u.fail(err)
-	} else {
-		u.submit(rs.s.try)
-	}
-	return &u.UpdateFuture
+	return rs.s.submitUpdate(ctx, "update", changeOf(id, creates, fn), []string{id}, rs.checkDefinition())
+}
+
+func (rs *recordSet) remove(ctx context.Context, id string) *DoneFuture {
+	remove := func(tx *Tx) error { return rs.removeIn(tx, id) }
+	return withoutResult(rs.s.submitUpdate(ctx, "remove", remove, []string{id}, rs.checkDefinition()))
 }
 
 // change is the function of a typed update. It decodes the commit's execution into value, calls modify, and stores
 // value in the execution. It also sets result to what the update resolves to. Both value and result start as zero.
+// result may be nil.
 //
 // The result is decoded now, because an error after the commit would report an applied update as failed.
 func (rs *recordSet) change(id string, c *store.Commit, value, result any, modify func() error) error {
@@ -131,7 +130,7 @@ func (rs *recordSet) change(id string, c *store.Commit, value, result any, modif
 	}
 	given := *c.Execution
 	switch err := modify(); {
-	case errors.Is(err, store.ErrSkip) && exists:
+	case errors.Is(err, store.ErrSkip) && exists && result != nil:
 		// The function may have changed value before it skipped.
 		if err := rs.codec.decode("update", &given, result); err != nil {
 			return err
@@ -145,7 +144,7 @@ func (rs *recordSet) change(id string, c *store.Commit, value, result any, modif
 		return &store.InvalidError{Field: "Execution.Context", Reason: "must not be changed in a typed update; change the value instead"}
 	}
 	hidden.Of(c).FirstVersion = plan.FirstVersion()
-	if err := rs.codec.encode("update", c.Execution, value); err != nil {
+	if err := rs.codec.encode("update", c.Execution, value); err != nil || result == nil {
 		return err
 	}
 	return rs.codec.decode("update", c.Execution, result)

@@ -97,7 +97,7 @@ func (c *recordsCase) holdReads() (release func()) {
 }
 
 func TestRecordsOnEachEngine(t *testing.T) {
-	cases := map[string]func(*recordsCase){
+	runOnEachEngine(t, map[string]func(*recordsCase){
 		"save creates":              (*recordsCase).saveCreates,
 		"save checks the version":   (*recordsCase).saveChecksTheVersion,
 		"one edit per version":      (*recordsCase).oneEditPerVersion,
@@ -128,7 +128,10 @@ func TestRecordsOnEachEngine(t *testing.T) {
 		"one-time token":            (*recordsCase).oneDeleteSucceeds,
 		"many deletes":              (*recordsCase).deletesShareRequests,
 		"maps and untyped contexts": (*recordsCase).mapsAndObjectsAreValues,
-	}
+	})
+}
+
+func runOnEachEngine(t *testing.T, cases map[string]func(*recordsCase)) {
 	for name, source := range chainEngines {
 		t.Run(name, func(t *testing.T) {
 			if name != "sqlite" {

@@ -27,6 +27,7 @@ type core struct {
 	commits   *writeQueue[*store.Write]
 	deletes   *writeQueue[*store.Write]
 	loads     readQueueAPI[*store.Read]
+	sets      readQueueAPI[*readSet]
 	scans     readQueueAPI[*scan]
 	updates   *updater
 	watchers  watchers
@@ -96,10 +97,13 @@ func start(st *store.Store, o *options) (*Store, error) {
 	if c.commits, err = newCommits(st, o, &c.watchers); err != nil {
 		return nil, err
 	}
-	if c.deletes, err = newDeletes(st, o, c.commits.failures); err != nil {
+	if c.deletes, err = newDeletes(st, o, c.commits.failures, &c.watchers); err != nil {
 		return nil, err
 	}
 	if c.loads, err = newLoads(st, o); err != nil {
+		return nil, err
+	}
+	if c.sets, err = newReadSets(st, o); err != nil {
 		return nil, err
 	}
 	if c.scans, err = newScans(st, o); err != nil {
@@ -128,7 +132,7 @@ type Stats struct {
 	// Writes describes the queue of commits and other writes. Reads describes the queue of loads. Scans describes the
 	// queue of List calls and other reads of many rows.
 	Writes, Reads, Scans LaneStats
-	// Updates is the number of [Store.Update] calls whose futures have not resolved.
+	// Updates is the number of transactions, updates and removals whose futures have not resolved.
 	Updates int
 	// Outcomes counts what happened to writes.
 	Outcomes store.Stats

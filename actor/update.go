@@ -20,8 +20,8 @@ type UpdateFuture = Future[store.Committed]
 //
 // An update follows the writes to its execution that this store has already accepted, even if nobody has awaited them.
 // Updates of one execution run one at a time. Each sees the state and the version that the previous one left, and its
-// future resolves to its own. Updates that are queued together are stored in one commit, unless one of them marks an
-// event as processed, adds a trace step, or has SQL that needs its own transaction.
+// future resolves to its own. Updates that are queued together are stored in one commit, unless one of them adds a
+// trace step, or has SQL that needs its own transaction. An update is a transaction of one execution: see [Store.Transact].
 //
 // An update fails with [store.ErrGone], and changes nothing, if its [store.Commit.ProcessedEvent] is already recorded, or
 // if it fires a timer that no longer exists. For a recorded event, ErrGone also replaces an error of fn, so set
@@ -41,44 +41,57 @@ type UpdateFuture = Future[store.Committed]
 //
 // If the function passed to Update returns an error, the future fails with that error. The exception is
 // [store.ErrSkip], which resolves the future with a zero Committed and no error. See [Store.Load] and [Store.Commit]
-// for the other errors.
+// for the other errors. The outcome is unknown only if the database stays unreachable until the time limit.
 func (s *Store) Update(ctx context.Context, id string, fn func(*store.Commit) error) *UpdateFuture {
-	u := s.newUpdate(ctx, id, fn)
-	u.submit(s.try)
+	return s.submitUpdate(ctx, "update", changeOf(id, false /* creates */, fn), []string{id}, nil)
+}
+
+// changeOf returns the transaction that makes one change. It returns nil if fn is nil.
+func changeOf(id string, creates bool, fn func(*store.Commit) error) func(*Tx) error {
+	if fn == nil {
+		return nil
+	}
+	return func(tx *Tx) error { return tx.change(id, creates, fn) }
+}
+
+// submitUpdate queues a transaction, or fails it with invalid if that is not nil. The future resolves to the result of the
+// transaction's first change. The update takes over ids, which must all differ.
+func (s *Store) submitUpdate(ctx context.Context, name string, fn func(*Tx) error, ids []string, invalid error) *UpdateFuture {
+	u := &update{updater: s.updates, name: name, fn: fn, ids: ids, ctx: ctx, lifetime: overload.LifetimeOf(ctx)}
+	u.op = u
+	if len(ids) > 0 {
+		u.firstID = ids[0]
+	}
+	if invalid == nil {
+		invalid = s.updates.admit(u, s.try)
+	}
+	if invalid != nil {
+		u.fail(invalid)
+	}
 	return &u.UpdateFuture
 }
 
-func (c *core) newUpdate(ctx context.Context, id string, fn func(*store.Commit) error) *update {
-	u := &update{updater: c.updates, id: id, fn: fn, ctx: ctx, lifetime: overload.LifetimeOf(ctx)}
-	u.op = u
-	return u
-}
-
-// update is one call of Update.
+// update is one call of Transact, Update, Upsert or Remove.
 type update struct {
 	UpdateFuture
-	updater   *updater
-	id        string
-	fn        func(*store.Commit) error
-	creates   bool              // If the execution does not exist, fn gets a commit without one, and supplies it.
-	ctx       context.Context   // After Update has returned, only the failure callback gets it.
-	lifetime  overload.Lifetime // of ctx
-	admitted  time.Time
-	timer     *time.Timer // for the time limit: see update_limit.go
-	conflict  error       // the latest conflict; written only while the update is not queued
-	isSuspect bool        // It may have caused a shared commit to fail, and so gets a commit of its own.
+	updater  *updater
+	name     string // of the operation, for errors
+	firstID  string // for the failure callback
+	fn       func(*Tx) error
+	ctx      context.Context   // After the call has returned, only the failure callback gets it.
+	lifetime overload.Lifetime // of ctx
+	timer    *time.Timer       // for the time limit: see update_limit.go
+
+	// These are written only while the update is not queued.
+	ids      []string // the executions to load before fn runs
+	conflict error    // the latest conflict
 
 	// guarded by updater.mu
+	owner         *owner
+	admitted      time.Time
 	firstConflict time.Time // zero if there was none
-	number        int       // its position among the execution's updates
+	number        int       // its position among its owner's updates
 	queued        bool      // A queued update can still be cancelled.
-}
-
-// submit queues u, or fails it. Unless try is set, it waits for room.
-func (u *update) submit(try bool) {
-	if err := u.updater.admit(u, try); err != nil {
-		u.fail(err)
-	}
 }
 
 // dequeue takes u off the queue, and reports whether it was queued. If so, the caller must finish it.
@@ -94,21 +107,21 @@ func (u *update) cancel() bool {
 	if !u.dequeue() {
 		return false
 	}
-	u.finish(store.Committed{}, notApplied("update", ErrCancelled))
+	u.finish(store.Committed{}, notApplied(u.name, ErrCancelled))
 	return true
 }
 
 // timeoutError returns the error for an update that has reached its time limit. The update must not be queued.
 func (u *update) timeoutError() error {
 	if u.conflict != nil {
-		return notApplied("update", fmt.Errorf("%w: %w", errUpdateOverdue, u.conflict))
+		return notApplied(u.name, fmt.Errorf("%w: %w", errUpdateOverdue, u.conflict))
 	}
-	return notApplied("update", u.updater.core.commits.trouble.expiryError())
+	return notApplied(u.name, u.updater.core.commits.trouble.expiryError())
 }
 
 // pendingError returns the error for a caller that stops waiting. The update continues, so its outcome is unknown.
 func (u *update) pendingError(why error) error {
-	return &engine.Error{Op: "update", Outcome: engine.Unknown, Err: u.updater.core.commits.trouble.explain(why)}
+	return &engine.Error{Op: u.name, Outcome: engine.Unknown, Err: u.updater.core.commits.trouble.explain(why)}
 }
 
 // finish resolves an admitted update and frees its place in the queue. It must be called exactly once.
@@ -124,7 +137,7 @@ func (u *update) finish(done store.Committed, err error) {
 }
 
 func (u *update) fail(err error) {
-	u.updater.failures.report(u.ctx, Failure{Op: "update", ID: u.id, Err: err}, func(err error, unseen *failurePeriod) bool {
+	u.updater.failures.report(u.ctx, Failure{Op: u.name, ID: u.firstID, Err: err}, func(err error, unseen *failurePeriod) bool {
 		return u.resolve(store.Committed{}, err, unseen)
 	})
 }

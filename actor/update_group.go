@@ -1,6 +1,7 @@
 package actor
 
 import (
+	"cmp"
 	"errors"
 	"runtime/debug"
 
@@ -8,132 +9,151 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// A group is full at maxGroup updates, or when its updates with effects, such as events and timers, reach maxGroupBytes.
-// maxStateBytes bounds the states that it keeps in memory, one for each update's result.
+// A group is full at maxGroup updates, or when what it would send reaches maxGroupBytes. maxStateBytes bounds the states
+// that it keeps in memory, one for each change, and maxGroupIDs the executions that are loaded for it.
 const (
 	maxGroup      = 1000
 	maxGroupBytes = 1 << 20
 	maxStateBytes = 64 << 20
+	maxGroupIDs   = 2 * maxGroup
 )
 
-// group is a series of updates that are stored as one commit.
+// group is a series of updates that are stored together.
 type group struct {
-	results []updateResult
-	changes int // how many of the updates neither skipped nor failed
-	commit  store.Commit
-	state   *store.Execution // what the last change has left
-	write   *store.Write     // the last change, already encoded; it is sent if it is the only change
+	results  []updateResult
+	changers int            // how many of the updates have made changes
+	changes  []*store.Write // in the order in which they were made
+	records  []*record      // those that the updates have read, in the order of their first use
+	pending  map[*record]pendingRecord
+	// events holds each ProcessedEvent that a function has set. It is true if the group records that event.
+	events map[event]bool
 
-	effectBytes, stateBytes int
+	hasRefusedEvent bool // an event's function has failed, so the commit will not show whether it is a repeat
+	consumes        bool // a change handles a timer or an inbox event, and fails if that is gone
+	hasSessionSQL   bool
+	isClosed        bool // no further change fits
+
+	sentBytes, stateBytes int
 }
+
+// pendingRecord is a record as the updates of a group have left it.
+type pendingRecord struct {
+	state         *store.Execution // nil if it does not exist
+	isChanged     bool
+	isRemoved     bool
+	touchesInputs bool // a change has scheduled, cancelled or handled a timer, or has handled an inbox event
+}
+
+// event is the ProcessedEvent of one execution.
+type event struct{ id, name string }
 
 // updateResult is the result of calling one update's function.
 type updateResult struct {
-	u     *update
-	err   error            // set if the update skipped or failed, and so changes nothing
-	state *store.Execution // what a change has left, at its own version
-
-	fires                 []store.Timer // of an update that skipped
-	event                 string        // the ProcessedEvent of an update that failed
-	consumes              bool          // the change handles an event or a timer, and fails if that is gone
-	outboxEntries, spawns int           // how many outbox entries and spawns the update has added
+	u           *update
+	err         error // set if the update skipped or failed, and so changes nothing
+	hasChanges  bool
+	firstChange int           // an index in the group's changes
+	fires       []store.Timer // of an update that skipped
 }
 
-// buildGroup forms the next group. It calls the queued functions in order, each on the state that the previous one left,
-// and merges their commits.
+// buildGroup forms the next group. It calls the queued functions in order, each on the states that the previous ones left.
 func (o *owner) buildGroup() {
-	g := &group{state: o.state}
+	g := &group{pending: make(map[*record]pendingRecord)}
 	o.group = g
-	for !g.isFull() {
-		u := o.next(o.lastAdmitted())
+	lastMember := o.lastMember
+	o.lastMember = 0
+	for len(g.results) < o.groupLimit && !g.isFull() {
+		u := o.next(cmp.Or(lastMember, o.lastAdmitted()))
 		if u == nil {
 			return
 		}
-		if u.isSuspect && g.changes > 0 {
+		if !o.hasLoaded(u) {
 			o.requeue([]*update{u})
 			return
 		}
-		c, w, err := o.change(u, g.state)
-		if err != nil {
-			g.results = append(g.results, updateResult{u: u, err: err, fires: c.Fires, event: c.ProcessedEvent})
-			continue
-		}
-		groupTouchesTimers := len(g.commit.Fires)+len(g.commit.Timers) > 0
-		if len(c.Fires) > 0 && groupTouchesTimers {
-			// The group may have changed this timer. Only a separate commit can tell whether it still exists.
+		tx := &Tx{owner: o, u: u}
+		err := tx.run()
+		switch {
+		case len(tx.missing) > 0:
+			o.updater.readmit(u, tx.missing)
+		case err == nil && !g.admits(tx):
 			o.requeue([]*update{u})
 			return
-		}
-		needsOwnTransaction := hidden.Of(o.updater.core.st).NeedsOwnTransaction(c)
-		if needsOwnTransaction && hidden.Of(o.updater.core.st).HasSessionSQL(&g.commit) {
-			o.requeue([]*update{u})
-			return
-		}
-		g.add(u, c, w)
-		// A commit has room for only one of each.
-		isLast := c.ProcessedEvent != "" || c.Trace != nil || hidden.Of(o.updater.core.st).HasEarlierJob(c)
-		if isLast || u.isSuspect || needsOwnTransaction {
-			return
+		default:
+			g.add(tx, err)
 		}
 	}
 }
 
 func (g *group) isFull() bool {
-	return len(g.results) >= maxGroup || g.effectBytes >= maxGroupBytes || g.stateBytes >= maxStateBytes
+	return g.isClosed || g.sentBytes >= maxGroupBytes || g.stateBytes >= maxStateBytes
 }
 
-// add merges the change of u into the group. w is the encoded form of c.
-func (g *group) add(u *update, c *store.Commit, w *store.Write) {
-	g.state = w.Next()
-	consumes := len(c.Fires)+len(c.Takes) > 0 || c.ProcessedEvent != ""
-	g.results = append(g.results, updateResult{u: u, state: g.state, consumes: consumes, outboxEntries: len(c.Emits), spawns: len(c.Spawns)})
-	g.changes++
-	g.write = w
-	g.commit.Join(c)
-	g.stateBytes += w.Size()
-	// Only the last state is stored, so an update without side effects does not make the commit larger.
-	hasSideEffects := len(c.Emits)+len(c.Timers)+len(c.Spawns)+len(c.Sends)+len(c.Children)+len(c.Replies) > 0
-	if hasSideEffects {
-		g.effectBytes += w.Size()
+// admits reports whether the changes of tx can be stored together with those of the group.
+func (g *group) admits(tx *Tx) bool {
+	for _, c := range tx.changes {
+		earlier := g.pending[c.record]
+		// The group may have changed that timer or event. Only a separate commit can tell whether it still exists.
+		if earlier.isRemoved || c.consumes && earlier.touchesInputs || c.needsOwnTransaction && g.hasSessionSQL {
+			return false
+		}
+	}
+	return true
+}
+
+// add adds a run of a function that has ended with err. What it has read counts even if it has failed.
+func (g *group) add(tx *Tx, err error) {
+	result := updateResult{u: tx.u, err: err, firstChange: len(g.changes), hasChanges: err == nil && len(tx.changes) > 0, fires: tx.skippedFires}
+	g.results = append(g.results, result)
+	for _, v := range tx.views {
+		if _, isRead := g.pending[v.record]; !isRead {
+			g.records = append(g.records, v.record)
+			g.pending[v.record] = pendingRecord{state: v.record.stored}
+		}
+	}
+	if len(tx.events) > 0 && g.events == nil {
+		g.events = make(map[event]bool)
+	}
+	for e, isStored := range tx.events {
+		g.events[e] = g.events[e] || isStored && result.hasChanges
+		g.hasRefusedEvent = g.hasRefusedEvent || !g.events[e]
+	}
+	if !result.hasChanges {
+		return
+	}
+	g.changers++
+	for _, c := range tx.changes {
+		g.addChange(c)
 	}
 }
 
-// change calls the function of u on a copy of state. It validates the commit before that is merged, so that an invalid
-// update does not fail its group. The commit is never nil.
-func (o *owner) change(u *update, state *store.Execution) (*store.Commit, *store.Write, error) {
-	c := &store.Commit{}
-	if state != noExecution {
-		c.Execution = state.Clone()
-	} else if !u.creates {
-		return c, nil, &store.NotFoundError{ID: o.id}
+func (g *group) addChange(c change) {
+	p := g.pending[c.record]
+	// Only the last state is stored, so a further change without side effects does not make the write larger.
+	if c.hasSideEffects || !p.isChanged && len(g.changes) > 0 {
+		g.sentBytes += c.write.Size()
 	}
-	if err := o.call(u, c); err != nil {
-		return c, nil, err
-	}
-	w, err := o.prepare(c)
-	if err == nil && (c.Execution.ID != o.id || c.Execution.Version != state.Version) {
-		err = &store.InvalidError{Field: "Execution", Reason: "must keep its ID and Version in the function passed to Update"}
-	}
-	return c, w, err
+	g.stateBytes += c.write.Size()
+	g.changes = append(g.changes, c.write)
+	g.pending[c.record] = pendingRecord{state: c.state, isChanged: true, isRemoved: c.state == nil, touchesInputs: p.touchesInputs || c.touchesInputs}
+	g.consumes = g.consumes || c.consumes
+	g.hasSessionSQL = g.hasSessionSQL || c.hasSessionSQL
+	g.isClosed = g.isClosed || c.isLast
 }
 
-// prepare encodes the commit of an update or of a group.
-func (o *owner) prepare(c *store.Commit) (*store.Write, error) {
-	hidden.Of(c).RefusesRepeat = true
-	hidden.Of(c).ReloadsAfterConflict = true
-	return o.updater.core.st.PrepareCommit(c)
-}
-
-// call runs the function of u, and converts a panic into an error.
-func (o *owner) call(u *update, c *store.Commit) (err error) {
-	o.calling = u
+// run calls the function of the update, and converts a panic into an error.
+func (tx *Tx) run() (err error) {
+	o := tx.owner
+	o.calling = tx.u
 	defer func() {
 		if v := recover(); v != nil {
 			o.calling = nil
-			err = notApplied("update", &PanicError{Value: v, Stack: debug.Stack()})
+			err = notApplied(tx.u.name, &PanicError{Value: v, Stack: debug.Stack()})
 		}
+		err = cmp.Or(tx.err, err)
+		tx.owner = nil
 	}()
-	err = u.fn(c)
+	err = tx.u.fn(tx)
 	o.calling = nil
 	return err
 }
@@ -145,52 +165,31 @@ func (o *owner) restartAfterGoexit() {
 		return
 	}
 	o.calling = nil
-	u.finish(store.Committed{}, notApplied("update", &PanicError{}))
+	u.finish(store.Committed{}, notApplied(u.name, &PanicError{}))
 	o.retryGroup(nil)
 	o.updater.owners.Go(o.run)
 }
 
-// finish resolves an update with its part of the group's commit, or with its own error.
-func (o *owner) finish(r updateResult, done store.Committed) {
+// finish resolves an update with the result of its first change, or with its own error.
+func (o *owner) finish(r updateResult, results []store.Committed) {
 	switch {
-	case r.err == nil:
-		if r.state.Version != done.Version {
-			done = withEarlierState(done, r.state)
-		}
-		r.u.finish(done, nil)
+	case r.hasChanges:
+		r.u.finish(results[r.firstChange], nil)
 	case errors.Is(r.err, store.ErrSkip):
 		r.u.finish(store.Committed{}, o.deleteTimers(r.u, r.fires))
 	default:
-		r.u.finish(store.Committed{}, o.unlessRepeat(r.event, r.err))
+		r.u.finish(store.Committed{}, r.err)
 	}
 }
 
-// withEarlierState returns the result of an update whose state later updates have replaced in the same commit.
-func withEarlierState(done store.Committed, state *store.Execution) store.Committed {
-	done.Version = state.Version
-	*hidden.Of(&done) = state
-	return done
-}
-
-// errorFor returns the error of the group's commit for one of its changes. If the outcome is unknown, settling it must
-// give that change's own state too.
+// errorFor returns the error of the group's commit for one of its updates. If the outcome is unknown, settling it must
+// give that update's own state too.
 func (g *group) errorFor(r updateResult, err error) error {
 	unknown, isUnknown := errors.AsType[*store.UnknownError](err)
-	if !isUnknown || r.state == g.state {
+	if !isUnknown || len(g.changes) == 1 {
 		return err
 	}
 	own := *unknown
-	*hidden.Of(&own) = r.state
+	*hidden.Of(&own) = g.changes[r.firstChange].Next()
 	return &own
-}
-
-// takeSeqs removes the first n sequence numbers from r and returns them.
-func takeSeqs(r *store.SeqRange, n int) store.SeqRange {
-	if n == 0 || r.Len < n {
-		return store.SeqRange{}
-	}
-	first := store.SeqRange{First: r.First, Len: n}
-	r.First += int64(n)
-	r.Len -= n
-	return first
 }

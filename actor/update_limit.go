@@ -8,11 +8,11 @@ import (
 )
 
 // An update follows the same rule as other operations (see package overload), but it waits in three
-// queues: behind earlier updates of its execution, for its load, and for its commit. Waiting in any
+// queues: behind earlier updates of its executions, for its load, and for its commit. Waiting in any
 // of them does not use up the default time limit while that queue moves.
 // After a conflict the limit always runs, because a long queue makes further conflicts likely.
 
-// updateClock holds the time from which the limit of an execution's updates is measured. Progress moves that time
+// updateClock holds the time from which the limit of an owner's updates is measured. Progress moves that time
 // forward. It is guarded by updater.mu.
 type updateClock struct {
 	began time.Time // excludes the current request's wait
@@ -47,11 +47,12 @@ func (o *owner) beginRequest(movedAt func() time.Time) {
 	o.clock.movedAt = movedAt
 }
 
-// endRequest restarts the time limit after a successful commit. Otherwise it only credits the request's wait.
-func (o *owner) endRequest(hasCommitted bool) {
+// endRequest restarts the time limit if the request has decided a commit without a conflict. Otherwise it only credits the
+// request's wait.
+func (o *owner) endRequest(isProgress bool) {
 	o.updater.mu.Lock()
 	defer o.updater.mu.Unlock()
-	if hasCommitted {
+	if isProgress {
 		o.clock.advanceTo(time.Now())
 	} else {
 		o.clock.advanceTo(o.clock.read())
@@ -59,23 +60,37 @@ func (o *owner) endRequest(hasCommitted bool) {
 	o.clock.movedAt = nil
 }
 
+// limitBegan returns the start of an update's time limit, apart from conflicts. It is called with updater.mu held.
+func (u *update) limitBegan() time.Time {
+	if u.updater.db.isStrict || !u.lifetime.Caller().Waits {
+		return u.admitted
+	}
+	if later := u.owner.running().clock.read(); later.After(u.admitted) {
+		return later
+	}
+	return u.admitted
+}
+
+// running returns o if it has started, and otherwise a running owner for which it waits. It is called with updater.mu held.
+func (o *owner) running() *owner {
+	for earlier := range o.waitsFor {
+		return earlier.running()
+	}
+	return o
+}
+
 // keepIfInTime reports whether u has time left, and if so sets its timer. It is called with
 // updater.mu held.
-func (o *owner) keepIfInTime(u *update) bool {
-	began := u.admitted
-	if !o.updater.db.isStrict && u.lifetime.Caller().Waits {
-		if later := o.clock.read(); later.After(began) {
-			began = later
-		}
-	}
+func (u *update) keepIfInTime() bool {
+	began := u.limitBegan()
 	if u.conflict != nil && u.firstConflict.Before(began) {
 		began = u.firstConflict
 	}
-	left := o.updater.db.limit - time.Since(began)
+	left := u.updater.db.limit - time.Since(began)
 	if left <= 0 {
 		return false
 	}
-	u.timer.Reset(left + o.updater.grace())
+	u.timer.Reset(left + u.updater.grace())
 	return true
 }
 
@@ -83,13 +98,13 @@ func (o *owner) keepIfInTime(u *update) bool {
 func (up *updater) grace() time.Duration { return min(up.db.limit/10, 250*time.Millisecond) }
 
 // expire is called by u's timer. It fails u if u is queued and has no time left.
-func (o *owner) expire(u *update) {
-	o.updater.mu.Lock()
-	hasExpired := u.queued && !o.keepIfInTime(u)
+func (u *update) expire() {
+	u.updater.mu.Lock()
+	hasExpired := u.queued && !u.keepIfInTime()
 	if hasExpired {
 		u.queued = false
 	}
-	o.updater.mu.Unlock()
+	u.updater.mu.Unlock()
 	if hasExpired {
 		u.finish(store.Committed{}, u.timeoutError())
 	}

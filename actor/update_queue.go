@@ -2,6 +2,7 @@ package actor
 
 import (
 	"context"
+	"slices"
 	"sync"
 	"time"
 
@@ -11,7 +12,7 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// updater holds the owner of each execution that is being updated.
+// updater admits updates, and holds their owners.
 type updater struct {
 	core       *core
 	db         database
@@ -28,12 +29,14 @@ type updater struct {
 	turnRequests turnRequests
 
 	mu     sync.Mutex
-	byID   map[string]*owner
+	byID   map[string]*owner // the latest owner of each execution
+	all    map[*owner]struct{}
 	closed bool
 }
 
 func newUpdater(c *core, o *options) *updater {
-	up := &updater{core: c, db: c.commits.db, room: make(chan struct{}, o.maxPending), failures: c.commits.failures, byID: make(map[string]*owner)}
+	up := &updater{core: c, db: c.commits.db, room: make(chan struct{}, o.maxPending), failures: c.commits.failures}
+	up.byID, up.all = make(map[string]*owner), make(map[*owner]struct{})
 	up.ctx, up.cancel = context.WithCancelCause(context.Background())
 	up.requester = rivals.NewRequester(c.st.Engine())
 	return up
@@ -41,49 +44,41 @@ func newUpdater(c *core, o *options) *updater {
 
 // admit queues u, after waiting for room.
 func (up *updater) admit(u *update, try bool) error {
-	if _, err := up.core.st.PrepareLoad(u.id); err != nil {
-		return err
+	for _, id := range u.ids {
+		if _, err := up.core.st.PrepareLoad(id); err != nil {
+			return err
+		}
 	}
 	if u.fn == nil {
 		return &store.InvalidError{Field: "fn", Reason: "is nil"}
 	}
 	if u.ctx.Err() != nil {
-		return notApplied("update", retry.Ended(u.ctx))
+		return notApplied(u.name, retry.Ended(u.ctx))
 	}
 	select {
 	case up.room <- struct{}{}:
 	default:
 		if try {
-			return notApplied("update", batcher.ErrFull)
+			return notApplied(u.name, batcher.ErrFull)
 		}
 		select {
 		case up.room <- struct{}{}:
 		case <-u.ctx.Done():
-			return notApplied("update", up.core.commits.trouble.explain(retry.Ended(u.ctx)))
+			return notApplied(u.name, up.core.commits.trouble.explain(retry.Ended(u.ctx)))
 		case <-up.core.closing:
-			return notApplied("update", batcher.ErrClosed)
+			return notApplied(u.name, batcher.ErrClosed)
 		}
 	}
 	up.mu.Lock()
 	defer up.mu.Unlock()
 	if up.closed {
 		<-up.room
-		return notApplied("update", batcher.ErrClosed)
-	}
-	o := up.byID[u.id]
-	if o == nil {
-		o = newOwner(up, u.id)
-		up.byID[u.id] = o
-		up.owners.Go(o.run)
+		return notApplied(u.name, batcher.ErrClosed)
 	}
 	up.unfinished.Add(1)
-	o.admitted++
-	u.number = o.admitted
-	u.queued = true
 	u.admitted = time.Now()
-	u.timer = time.AfterFunc(up.db.limit+up.grace(), func() { o.expire(u) })
-	o.queue = append(o.queue, u)
-	o.shortenPauseFor(u)
+	u.timer = time.AfterFunc(up.db.limit+up.grace(), u.expire)
+	up.enqueue(u)
 	return nil
 }
 
@@ -106,7 +101,7 @@ func (up *updater) drain(ctx context.Context) (unsent int) {
 	}
 	var abandoned []*update
 	up.mu.Lock()
-	for _, o := range up.byID {
+	for o := range up.all {
 		for _, u := range o.queue {
 			if u.queued {
 				u.queued = false
@@ -117,7 +112,7 @@ func (up *updater) drain(ctx context.Context) (unsent int) {
 	up.mu.Unlock()
 	up.cancel(batcher.ErrClosed) // Any earlier, the owners would finish updates before they are counted.
 	for _, u := range abandoned {
-		u.finish(store.Committed{}, notApplied("update", batcher.ErrClosed))
+		u.finish(store.Committed{}, notApplied(u.name, batcher.ErrClosed))
 	}
 	return len(abandoned)
 }
@@ -128,19 +123,36 @@ func (up *updater) finishClose(ctx context.Context) {
 	up.requester.Close(ctx)
 }
 
-// continueOrRetire reports whether an update is queued. If none is, it unregisters the owner, whose goroutine must end.
-func (o *owner) continueOrRetire() bool {
+// continueOrRetire returns the oldest queued update. If there is none, it retires the owner, whose goroutine must end.
+func (o *owner) continueOrRetire() *update {
 	o.updater.mu.Lock()
 	defer o.updater.mu.Unlock()
 	for len(o.queue) > 0 {
 		if o.queue[0].queued {
 			o.clock.advanceTo(o.queue[0].admitted)
-			return true
+			return o.queue[0]
 		}
 		o.queue = o.queue[1:]
 	}
-	delete(o.updater.byID, o.id)
-	return false
+	o.retire()
+	return nil
+}
+
+// nextIDs returns the executions that the next group may need, and the number of the last update that they cover.
+func (o *owner) nextIDs() (ids []string, upTo int) {
+	o.updater.mu.Lock()
+	defer o.updater.mu.Unlock()
+	if len(o.ids) <= 1 {
+		return o.ids, o.admitted
+	}
+	for _, u := range o.queue[:min(len(o.queue), o.groupLimit)] {
+		if len(ids) >= maxGroupIDs {
+			break
+		}
+		ids, upTo = append(ids, u.ids...), u.number
+	}
+	slices.Sort(ids)
+	return slices.Compact(ids), upTo
 }
 
 // next takes the oldest queued update whose number is at most upTo. It returns nil if there is none.
@@ -165,34 +177,47 @@ func (o *owner) lastAdmitted() int {
 	return o.admitted
 }
 
-// retryGroup puts the updates of the group back at the head of the queue, to run on a
-// freshly loaded state. An update fails instead if its time limit has passed, or if Close has given up.
-// conflict is nil if the retry has another cause.
+// retryGroup puts the updates of the group back at the head of the queue. conflict is nil if the retry has another cause.
 func (o *owner) retryGroup(conflict error) {
-	o.state = nil
-	closed := o.updater.ctx.Err() != nil
-	var retries, failed []*update
-	o.updater.mu.Lock()
+	var retries []*update
 	for _, r := range o.group.results {
-		r.u.conflict = conflict
-		if conflict != nil && r.u.firstConflict.IsZero() {
-			r.u.firstConflict = time.Now()
-		}
-		if closed || !o.keepIfInTime(r.u) {
-			failed = append(failed, r.u)
-		} else {
+		if r.u.mayRunAgain(conflict) {
 			retries = append(retries, r.u)
 		}
 	}
-	o.updater.mu.Unlock()
 	o.requeue(retries)
-	for _, u := range failed {
-		if closed {
-			u.finish(store.Committed{}, notApplied("update", batcher.ErrClosed))
-		} else {
-			u.finish(store.Committed{}, u.timeoutError())
-		}
+}
+
+// mayRunAgain reports whether an update that has run may be queued again. It fails the update instead if its time limit
+// has passed, or if Close has given up.
+func (u *update) mayRunAgain(conflict error) bool {
+	if u.updater.ctx.Err() != nil {
+		u.finish(store.Committed{}, notApplied(u.name, batcher.ErrClosed))
+		return false
 	}
+	u.updater.mu.Lock()
+	u.conflict = conflict
+	if conflict != nil && u.firstConflict.IsZero() {
+		u.firstConflict = time.Now()
+	}
+	isInTime := u.keepIfInTime()
+	u.updater.mu.Unlock()
+	if !isInTime {
+		u.finish(store.Committed{}, u.timeoutError())
+	}
+	return isInTime
+}
+
+// readmit queues an update again, behind the other updates of the further executions that it has asked for.
+func (up *updater) readmit(u *update, further []string) {
+	if !u.mayRunAgain(u.conflict) {
+		return
+	}
+	up.mu.Lock()
+	defer up.mu.Unlock()
+	u.ids = append(slices.Clip(u.ids), further...)
+	u.admitted = u.limitBegan()
+	up.enqueue(u)
 }
 
 // requeue puts updates at the head of the queue.

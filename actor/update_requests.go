@@ -1,10 +1,9 @@
 package actor
 
 import (
-	"cmp"
 	"context"
 	"errors"
-	"fmt"
+	"strings"
 	"time"
 
 	"github.com/quorate/quorate/internal/base/hidden"
@@ -12,91 +11,161 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// load reads the execution into o.state, and reports whether it succeeded. An error fails only the updates that
-// were admitted before the load began.
-func (o *owner) load() bool {
+// load reads executions from one snapshot into o.records, and reports whether it succeeded. An error fails the updates
+// up to the given number, which need those executions.
+func (o *owner) load(ids []string, upTo int) bool {
 	asOf := o.lastAdmitted()
-	o.awaitEarlierWrites()
-	value, err := o.updater.core.st.PrepareLoad(o.id)
+	o.awaitEarlierWrites(ids)
+	o.forget()
+	records, err := o.readRecords(ids)
 	if err == nil {
-		var loaded store.Loaded
-		loaded, err = o.read(readKey{load, o.id, ""}, value)
-		o.state = loaded.Execution
+		o.records, o.asOf = records, asOf
+		return true
 	}
-	if errors.Is(err, store.ErrNotFound) {
-		o.state, err = noExecution, nil // One of the updates may create it.
+	if isDivisible := len(ids) > 1 && o.groupLimit > 1; isDivisible && errors.Is(err, store.ErrTooLarge) {
+		o.groupLimit /= 2
+		return false
 	}
-	if err != nil {
-		for u := o.next(asOf); u != nil; u = o.next(asOf) {
-			u.finish(store.Committed{}, err)
+	for u := o.next(upTo); u != nil; u = o.next(upTo) {
+		u.finish(store.Committed{}, err)
+	}
+	return false
+}
+
+func (o *owner) readRecords(ids []string) (map[string]*record, error) {
+	records := make(map[string]*record, len(ids))
+	if len(ids) == 0 {
+		return records, nil
+	}
+	set := newReadSet(len(ids))
+	for i, id := range ids {
+		set.reads[i], _ = o.updater.core.st.PrepareLoad(id) // The ids have been checked.
+	}
+	if err := o.read(readKey{load, strings.Join(ids, "\x00"), ""}, set); err != nil {
+		return nil, err
+	}
+	for i, id := range ids {
+		r := &record{id: id, stored: set.reads[i].Loaded().Execution, err: set.errs[i]}
+		if errors.Is(r.err, store.ErrNotFound) {
+			r.err = nil // One of the updates may create it.
+		}
+		records[id] = r
+	}
+	return records, nil
+}
+
+// read performs a set of reads, and waits for their results. A single read joins the store's loads.
+func (o *owner) read(key readKey, set *readSet) error {
+	c, ctx := o.updater.core, o.updater.ctx
+	defer o.endRequest(false /* isProgress */)
+	if len(set.reads) > 1 {
+		f := newReadFuture(ctx, c.sets.delayReason(), func(done *readSet) *readSet { return done })
+		o.beginRequest(c.sets.movedAt)
+		c.sets.submit(ctx, key, false /* try */, f, set)
+		_, err := f.Await(context.Background())
+		return err
+	}
+	f := newReadFuture(ctx, c.loads.delayReason(), func(done *store.Read) *store.Read { return done })
+	o.beginRequest(c.loads.movedAt)
+	c.loads.submit(ctx, key, false /* try */, f, set.reads[0])
+	set.reads[0], set.errs[0] = f.Await(context.Background()) // It may have shared another caller's read.
+	return set.failure()
+}
+
+// checkEvents finds out which of the group's events are already recorded, in one read. It reports whether the group
+// stands. If it does not, its updates have failed, or are queued to run again without newcomers that could bring further
+// repeats.
+func (o *owner) checkEvents() (stands bool) {
+	g := o.group
+	var events []event
+	var ids, names []string
+	for e := range g.events {
+		if _, isKnown := o.isRecorded[e]; !isKnown && o.records[e.id].stored != nil {
+			events, ids, names = append(events, e), append(ids, e.id), append(names, e.name)
+		}
+	}
+	if len(events) == 0 {
+		return true
+	}
+	set := newReadSet(len(events))
+	for i, e := range events {
+		set.reads[i], _ = o.updater.core.st.PrepareIsProcessed(e.id, e.name) // The events have been checked.
+	}
+	if err := o.read(readKey{isProcessed, strings.Join(ids, "\x00"), strings.Join(names, "\x00")}, set); err != nil {
+		for _, r := range g.results {
+			r.u.finish(store.Committed{}, err)
 		}
 		return false
 	}
-	o.asOf = asOf
-	return true
+	if o.isRecorded == nil {
+		o.isRecorded = make(map[event]bool, len(events))
+	}
+	o.expectsRepeats = false
+	for i, e := range events {
+		o.isRecorded[e] = set.reads[i].Loaded().Processed
+		o.expectsRepeats = o.expectsRepeats || o.isRecorded[e]
+	}
+	if o.expectsRepeats {
+		o.lastMember = g.results[len(g.results)-1].u.number
+		o.retryGroup(nil)
+	}
+	return !o.expectsRepeats
 }
 
-// read queues a read among the store's loads, and waits for the result.
-func (o *owner) read(key readKey, value *store.Read) (store.Loaded, error) {
-	loads := o.updater.core.loads
-	r := newReadFuture(o.updater.ctx, loads.delayReason(), takeLoaded)
-	o.beginRequest(loads.movedAt)
-	defer o.endRequest(false /* hasCommitted */)
-	loads.submit(o.updater.ctx, key, false /* try */, r, value)
-	return r.Await(context.Background())
-}
-
-// unlessRepeat returns the error of an update's function, or [store.ErrGone] if its event has been processed, as
-// [store.Store.Update] does.
-func (o *owner) unlessRepeat(event string, refusal error) error {
-	if event == "" {
-		return refusal
-	}
-	value, err := o.updater.core.st.PrepareIsProcessed(o.id, event)
-	if err != nil {
-		return err
-	}
-	found, err := o.read(readKey{isProcessed, o.id, event}, value)
-	if found.Processed {
-		return fmt.Errorf("execution %q: %w: the event %q is %w", o.id, store.ErrConflict, event, store.ErrGone)
-	}
-	return cmp.Or(err, refusal)
-}
-
-// awaitEarlierWrites waits for the execution's pending writes, which a load would overtake.
-func (o *owner) awaitEarlierWrites() {
+// awaitEarlierWrites waits for the pending writes of some executions, which a load or a joint write would overtake.
+func (o *owner) awaitEarlierWrites(ids []string) {
 	c, ctx := o.updater.core, o.updater.ctx
 	c.awaitMailbox(ctx)
-	for _, w := range c.commits.internals.Pending(o.id) {
-		o.beginRequest(func() time.Time { return c.commits.internals.MovedAt(&w.ticket) })
-		select {
-		case <-w.future.Done():
-		case <-ctx.Done():
+	for _, id := range ids {
+		for _, w := range c.commits.internals.Pending(id) {
+			o.beginRequest(func() time.Time { return c.commits.internals.MovedAt(&w.ticket) })
+			select {
+			case <-w.future.Done():
+			case <-ctx.Done():
+			}
+			o.endRequest(false /* isProgress */)
 		}
-		o.endRequest(false /* hasCommitted */)
 	}
 }
 
-// send commits a group's changes, and waits for the result.
-func (o *owner) send(g *group) (store.Committed, error) {
-	c, w := o.updater.core, g.write
-	if g.changes > 1 {
-		hidden.Of(&g.commit).SeriesBase = o.state
-		var err error
-		if w, err = o.prepare(&g.commit); err != nil {
-			return store.Committed{}, err
+// send commits a group's changes, and returns the result of each.
+func (o *owner) send(g *group) ([]store.Committed, error) {
+	c := o.updater.core
+	read := make([]*store.Execution, len(g.records))
+	var ids, removed []string
+	for i, r := range g.records {
+		read[i] = r.stored
+		if r.stored == nil {
+			read[i] = &store.Execution{ID: r.id}
 		}
+		if g.pending[r].isRemoved {
+			removed = append(removed, r.id)
+		}
+		ids = append(ids, r.id)
+	}
+	w, err := hidden.Of(c.st).PrepareJoint(read, g.changes, removed)
+	if err != nil {
+		return nil, err
 	}
 	*hidden.Of(w) = o.updater.requester
+	f := c.newCommit(o.updater.ctx, w)
+	if len(removed) > 0 {
+		f.write.queue = c.deletes
+	}
+	if isOrderedByQueue := len(ids) == 1 && len(removed) == 0; !isOrderedByQueue {
+		o.awaitEarlierWrites(ids)
+	}
 	callers := make([]*overload.Lifetime, len(g.results))
 	for i, r := range g.results {
 		callers[i] = &r.u.lifetime
 	}
-	f := c.newCommit(o.updater.ctx, w)
 	o.submitFor(callers, &f.write)
-	done, err := f.Await(context.Background())
-	o.endRequest(err == nil)
-	return done, err
+	_, err = f.Await(context.Background())
+	o.endRequest(err == nil || !isConflict(err) && mayBeCausedByChange(err))
+	if err != nil {
+		return nil, err
+	}
+	return hidden.Of(c.st).Results(w), nil
 }
 
 // deleteTimers removes the timers that the function of u has handled without a change.
@@ -110,7 +179,7 @@ func (o *owner) deleteTimers(u *update, timers []store.Timer) error {
 		f := c.newDoneFuture(o.updater.ctx, "delete timer", w)
 		o.submitFor([]*overload.Lifetime{&u.lifetime}, &f.write)
 		_, err = f.Await(context.Background())
-		o.endRequest(false /* hasCommitted */)
+		o.endRequest(false /* isProgress */)
 		if err != nil {
 			return err
 		}

@@ -115,7 +115,7 @@ func TestUpdatesThatWaitTogetherKeepEachEarlierJob(t *testing.T) {
 	})
 }
 
-// Each update gets the numbers of its own side writes. One that marks an event is
+// Each update gets the numbers of its own side writes. One that adds a trace step is
 // the last of its commit.
 func TestUpdatesMergeTheirSideWrites(t *testing.T) {
 	s := newSQLite(t)
@@ -154,7 +154,7 @@ func TestUpdatesMergeTheirSideWrites(t *testing.T) {
 	}
 	close(unblock)
 	await(t, first)
-	beginsCommit := []int{5, 6, 9}
+	beginsCommit := []int{9}
 	outbox := make(map[int64]string)
 	for _, e := range await(t, s.PendingOutbox(t.Context(), store.OutboxQuery{Limit: 100})) {
 		outbox[e.Seq] = e.Event.Kind
@@ -485,8 +485,7 @@ func TestContendedUpdatesOnACluster(t *testing.T) {
 	})
 }
 
-// A thousand children report to one parent, each by an event of its own: that costs
-// a request each, where one by one it costs two.
+// A thousand children report to one parent, each by an event of its own. They share their commits.
 func TestChildrenReportToOneParent(t *testing.T) {
 	faketime.Test(t, func(t *testing.T) {
 		const children = 1000
@@ -506,7 +505,7 @@ func TestChildrenReportToOneParent(t *testing.T) {
 		if _, err := AwaitAll(t.Context(), reports...); err != nil {
 			t.Error(err)
 		}
-		if d := time.Since(start); d > (children+10)*time.Millisecond || calls != children {
+		if d := time.Since(start); d > 10*time.Millisecond || calls != children {
 			t.Errorf("%v, %d calls", d, calls)
 		}
 		wantCount(t, s, "parent", children)

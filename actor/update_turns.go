@@ -111,15 +111,49 @@ func (all *streaks) suspend(id string, s streak, now time.Time) {
 	all.newer[id] = s
 }
 
+// resumeStreaks looks up the streak of each execution that the next group may need.
+func (o *owner) resumeStreaks(ids []string) {
+	now := time.Now()
+	o.streaks = o.streaks[:0]
+	for _, id := range ids {
+		o.streaks = append(o.streaks, streakOf{id, o.updater.streaks.resume(id, now)})
+	}
+}
+
+// streakOf is the streak of one execution.
+type streakOf struct {
+	id string
+	streak
+}
+
+// suspendStreaks follows a commit. If an execution is busy, it looks for rivals.
+func (o *owner) suspendStreaks() {
+	now := time.Now()
+	isBusy := false
+	for i := range o.streaks {
+		s := &o.streaks[i]
+		o.updater.streaks.suspend(s.id, s.streak, now)
+		isBusy = isBusy || s.isBusy(now)
+	}
+	if isBusy {
+		o.updater.pollRivals(now)
+	}
+}
+
 // pauseForRivals pauses after a successful commit if it is the rivals' turn. A store that is closing does not pause.
 func (o *owner) pauseForRivals() {
 	newest := o.group.results[len(o.group.results)-1].u
 	hasBacklog := newest.number < o.backlogEnd
 	now := time.Now()
-	o.streak.won(now)
-	// A request that was read before the last pause has probably been served by that pause.
-	isRequested := o.updater.turnRequests.has(o.id, o.streak.runningSince)
-	if !isRequested || !o.streak.mayPause(now, hasBacklog) {
+	isRivalsTurn := false
+	for i := range o.streaks {
+		s := &o.streaks[i]
+		s.won(now)
+		// A request that was read before the last pause has probably been served by that pause.
+		isRequested := o.updater.turnRequests.has(s.id, s.runningSince)
+		isRivalsTurn = isRivalsTurn || isRequested && s.mayPause(now, hasBacklog)
+	}
+	if !isRivalsTurn {
 		return
 	}
 	pause := min(turnPause, o.updater.db.limit/2)
@@ -129,15 +163,23 @@ func (o *owner) pauseForRivals() {
 	for _, u := range o.queue {
 		o.shortenPauseFor(u)
 	}
+	for later := range o.successors {
+		for _, u := range later.queue {
+			o.shortenPauseFor(u)
+		}
+	}
 	o.updater.mu.Unlock()
 	select {
 	case <-o.pauseTimer.C:
 	case <-o.updater.core.closing:
 	}
-	o.streak.runningSince = time.Now()
 	// A shortened pause may not have sufficed, so another one follows if the rival still asks.
-	if wasComplete := time.Since(now) >= turnPause; wasComplete {
-		o.streak.lastPause = now
+	wasComplete := time.Since(now) >= turnPause
+	for i := range o.streaks {
+		o.streaks[i].runningSince = time.Now()
+		if wasComplete {
+			o.streaks[i].lastPause = now
+		}
 	}
 }
 

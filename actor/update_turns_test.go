@@ -36,7 +36,7 @@ func storeAt(t *testing.T, f *fakeEngine, rtt time.Duration, opts ...store.Optio
 
 // countAlone is count in a commit that no later update can join.
 func countAlone(c *store.Commit) error {
-	c.ProcessedEvent = fmt.Sprint("event-", c.Execution.Version)
+	c.Trace = &store.Object{}
 	return count(c)
 }
 

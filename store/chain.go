@@ -20,9 +20,9 @@ import (
 // therefore remembers its successors' tokens, any of which proves that it won.
 
 // canChain reports whether a write may be part of a chain. Statements of the application may not, because they need
-// their own guard, and on PostgreSQL their own session.
+// their own guard, and on PostgreSQL their own session. Nor may a joint write, which needs a receipt.
 func (w *Write) canChain() bool {
-	return w.IsCommit() && !w.isSettleCopy && !w.encoded.HasStatements() && !w.encoded.IsAhead()
+	return w.IsCommit() && w.joint == nil && !w.isSettleCopy && !w.encoded.HasStatements() && !w.encoded.IsAhead()
 }
 
 // Follows reports whether next may be sent with earlier, as the next link of a chain.
@@ -93,7 +93,7 @@ func (a *applier) applyRounds(rounds [][]*Write) (toResend [][]*Write) {
 	s, all := a.s, slices.Concat(rounds...)
 	plans := make([]*plan.Plan, len(rounds))
 	for i, round := range rounds {
-		plans[i] = a.buildPlan(planWrites(round))
+		plans[i] = a.buildPlan(planWrites(round), nil)
 	}
 	err := a.sendRounds(plans)
 	refused, isRefused := errors.AsType[*engine.StatementError](err)

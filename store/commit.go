@@ -28,12 +28,8 @@ type Commit struct {
 	// Emits are messages to append to the outbox, in order.
 	Emits []Emit
 
-	// ProcessedEvent, if set, is the id of an event to record as handled, for deduplication. In
-	// [Store.Update], an id that is already recorded fails the update with [ErrGone].
-	//
-	// A commit that you send yourself succeeds even then. Load its execution with [Store.LoadForEvent],
-	// and skip the event if Processed is true. The version check then prevents two workers from both
-	// committing it.
+	// ProcessedEvent, if set, is the id of an event to record as handled, for deduplication. If the
+	// execution has already recorded that id, the commit fails with [ErrGone].
 	ProcessedEvent string
 
 	// Fires are timers from [Store.DueTimers] that this commit handles and removes. The commit

@@ -4,6 +4,7 @@ import (
 	"sync/atomic"
 
 	"github.com/quorate/quorate/internal/base/hidden"
+	"github.com/quorate/quorate/internal/sql/plan"
 )
 
 // contention predicts whether a commit of the next batch will lose, from how recently one has lost. It is safe for
@@ -32,13 +33,13 @@ func (c *contention) expected() bool {
 	}
 }
 
-// noteConflict records that the commit w has failed with a conflict, and found the given version. Repeated losses to
-// newer versions lead to a request for a turn: see package rivals.
-func (w *Write) noteConflict(found int64) {
-	if found > w.encoded.Base {
-		(*hidden.Of(w)).Lost(w.encoded.ID, w.encoded.Base)
+// noteConflict records that the commit w has failed with a conflict, and found the given version for one of its parts.
+// Repeated losses to newer versions lead to a request for a turn: see package rivals.
+func (w *Write) noteConflict(part *plan.Write, found int64) {
+	if found > part.Base {
+		(*hidden.Of(w)).Lost(part.ID, part.Base)
 	}
 }
 
 // noteSuccess records that the commit w was applied, so its writer needs no turn.
-func (w *Write) noteSuccess() { (*hidden.Of(w)).Won(w.encoded.ID) }
+func (w *Write) noteSuccess(part *plan.Write) { (*hidden.Of(w)).Won(part.ID) }

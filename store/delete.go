@@ -71,6 +71,8 @@ func victimOf(e *Execution, sparesFailedJobs bool) cleanup.Victim {
 	return v
 }
 
+func isDeletion(w *Write) bool { return w.victim != nil }
+
 // applyDeletions is [applier.applyTransaction] for a batch of deletions.
 func (a *applier) applyDeletions(batch []*Write) {
 	victims := make([]*cleanup.Victim, len(batch))

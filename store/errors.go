@@ -15,7 +15,7 @@ var (
 	// [*ConflictError].
 	ErrConflict = errors.New("conflict")
 	// ErrGone means that the execution is unchanged, but a timer or an inbox event that the commit
-	// handles no longer exists, or that an update's [Commit.ProcessedEvent] is already recorded. The
+	// handles no longer exists, or that its [Commit.ProcessedEvent] is already recorded. The
 	// error also matches ErrConflict.
 	ErrGone = errors.New("already handled, or withdrawn")
 	// ErrNotFound means that the execution does not exist. The error is a [*NotFoundError].

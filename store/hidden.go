@@ -74,7 +74,7 @@ func (bridge) DecidedOn(e *InboxEntry, x *Execution) *InboxEntry {
 }
 
 // PrepareDelete returns the write of [Store.Delete], which can keep the id's earlier failed jobs. It blocks only if x
-// was not loaded. A batch for [Store.Apply] must not mix such writes with others.
+// was not loaded.
 func (b bridge) PrepareDelete(ctx context.Context, x *Execution, sparesFailedJobs bool) (*Write, error) {
 	return b.s.prepareDelete(ctx, x, sparesFailedJobs)
 }
@@ -140,13 +140,8 @@ func (b bridge) WaitingInFront(ctx context.Context, executionID, definitionID st
 
 // journalWrite holds the parts of a commit that only this module can set.
 type journalWrite struct {
-	// SeriesBase is set if the commit stores a series of changes, each built on [Write.Next] of the previous one. It is
-	// the state before the first change, which the commit expects to find.
-	SeriesBase *Execution
 	// FirstVersion is the version to store if the commit creates its execution. Zero means 1.
 	FirstVersion int32
-	// RefusesRepeat makes the commit fail with [ErrGone] if its ProcessedEvent is already recorded.
-	RefusesRepeat bool
 	// ReloadsAfterConflict says that the sender will find out by itself if another definition has taken the id. That is
 	// then an ordinary conflict.
 	ReloadsAfterConflict bool

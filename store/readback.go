@@ -23,7 +23,11 @@ func (a *applier) decideByReadBack(batch []*Write, reason error) {
 // of readBack.
 func (a *applier) decideFromRows(batch []*Write, reason error, rows versionRows, readErr error) {
 	var toResend []*Write
-	for _, w := range batch {
+	for _, w := range a.settleJoints(batch) {
+		if w.joint != nil {
+			a.decideJoint(w, reason, rows, readErr)
+			continue
+		}
 		if !w.IsCommit() { // Only a commit leaves its token in an execution's row.
 			a.reportUnknown(w, UnknownError{}, reason)
 			continue
@@ -39,7 +43,7 @@ func (a *applier) decideFromRows(batch []*Write, reason error, rows versionRows,
 			a.reportApplied(w)
 		case reportConflict:
 			a.s.counters.conflicts.Add(1)
-			w.noteConflict(row.version)
+			w.noteConflict(&w.encoded, row.version)
 			gone := isInputGone(w, row, reason)
 			a.report(int(w.index), w.conflictError(&ConflictError{
 				ID: w.encoded.ID, Expected: w.encoded.Base, Found: row.version,
@@ -92,8 +96,11 @@ func (a *applier) readBack(batch []*Write) (versionRows, error) {
 func (s *Store) readBackCommits(ctx context.Context, writes []*Write) (versionRows, error) {
 	ids := make([]string, 0, len(writes))
 	for _, w := range writes {
-		if w.IsCommit() {
-			ids = append(ids, w.encoded.ID)
+		if !w.IsCommit() {
+			continue
+		}
+		for part := range w.parts {
+			ids = append(ids, part.ID)
 		}
 	}
 	rows, err := s.readBack(ctx, ids)

@@ -22,7 +22,7 @@ func (w *Write) Overtaken(earlier *Write, err error) error {
 	if w.victim != nil && earlier.victim != nil {
 		return w.overtakenDeletion(earlier, err)
 	}
-	if !w.IsCommit() || !earlier.IsCommit() {
+	if !w.IsCommit() || !earlier.IsCommit() || !earlier.decidesOnlyItsRow() || !w.decidesOnlyItsRow() {
 		return nil
 	}
 	// A commit that was already sent in a chain may have won, unless its predecessor failed.
@@ -56,10 +56,15 @@ func (w *Write) Overtaken(earlier *Write, err error) error {
 	sameVersion := lost.Found == w.encoded.Base && w.encoded.Base > 0
 	otherToken := isBaseKnown && lost.token != "" && baseToken != lost.token
 	if lost.Found > w.encoded.Base || sameVersion && otherToken {
-		w.noteConflict(lost.Found)
+		w.noteConflict(&w.encoded, lost.Found)
 		return w.conflictError(lost)
 	}
 	return nil
+}
+
+// decidesOnlyItsRow reports whether a commit's outcome and its execution's row follow from each other.
+func (w *Write) decidesOnlyItsRow() bool {
+	return w.joint == nil || len(w.joint.expected) == 1 && len(w.joint.removed) == 0
 }
 
 // Settle resends a commit whose outcome was unknown, until the outcome is definite. The commit is

@@ -55,7 +55,12 @@ func (c Committed) state() Execution {
 func (w *Write) Committed() Committed {
 	c := Committed{ID: w.encoded.ID, Version: w.encoded.Version, Token: w.encoded.Token, write: w}
 	if w.settledState != nil {
-		c.Version = w.settledState.Version
+		c.ID, c.Version = w.settledState.ID, w.settledState.Version
+		for part := range w.parts {
+			if part.ID == c.ID {
+				c.Token = part.Token
+			}
+		}
 		c.ownState = holding(w.settledState)
 	}
 	if b := w.encoded.SideEffects; b != nil && !w.isSettleCopy {
@@ -132,14 +137,20 @@ func (w *Write) Unknown(err error) *UnknownError {
 // cloneForResend returns a copy of a commit that is marked as Uncertain. The original request may still be running
 // and storing its results in w, so the copy shares only immutable data.
 func (w *Write) cloneForResend() *Write {
-	commit := *w.encoded.Commit
+	second := &Write{encoded: cloneCommit(&w.encoded), size: w.size, state: w.state, isSettleCopy: true, reloadsAfterConflict: w.reloadsAfterConflict}
+	second.encoded.Uncertain = true
+	second.successorTokens.Store(w.successorTokens.Load())
+	if w.joint != nil {
+		second.joint = w.joint.cloneFor(&second.encoded)
+	}
+	return second
+}
+
+// cloneCommit returns a copy of a commit without what its requests have found out.
+func cloneCommit(w *plan.Write) plan.Write {
+	commit := *w.Commit
 	if b := commit.SideEffects; b != nil {
 		commit.SideEffects = &plan.SideEffects{SideRows: b.SideRows}
 	}
-	second := &Write{
-		encoded: plan.Write{Kind: w.encoded.Kind, Uncertain: true, ID: w.encoded.ID, Token: w.encoded.Token, Commit: &commit},
-		size:    w.size, state: w.state, isSettleCopy: true, reloadsAfterConflict: w.reloadsAfterConflict,
-	}
-	second.successorTokens.Store(w.successorTokens.Load())
-	return second
+	return plan.Write{Kind: w.Kind, ID: w.ID, Token: w.Token, Commit: &commit}
 }

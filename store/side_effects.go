@@ -54,7 +54,7 @@ func (w *Write) addSideEffects(l *Limits, c *Commit, now time.Time) (size int, e
 		if err := l.text("ProcessedEvent", c.ProcessedEvent); err != nil {
 			return 0, err
 		}
-		b.Processed = plan.Processed{Event: c.ProcessedEvent, At: now.UnixMicro()}
+		b.Processed = plan.Processed{Events: []string{c.ProcessedEvent}, At: now.UnixMicro()}
 		size += len(c.ProcessedEvent)
 	}
 	if len(c.Emits) > 0 {
@@ -199,7 +199,7 @@ func (w *Write) addTimers(l *Limits, c *Commit) error {
 		case t.ExecutionID != w.encoded.ID:
 			return &InvalidError{Field: fmt.Sprintf("Fires[%d].ExecutionID", i), Reason: "is another execution's"}
 		case w.encoded.Base == 0:
-			return &InvalidError{Field: "Fires", Reason: "is not empty, but a new execution has no timers"}
+			return errNewExecutionFires()
 		}
 		for _, other := range b.Fires {
 			if other.Path == row.Path {
@@ -237,6 +237,10 @@ func (w *Write) addTimers(l *Limits, c *Commit) error {
 		}
 	}
 	return nil
+}
+
+func errNewExecutionFires() error {
+	return &InvalidError{Field: "Fires", Reason: "is not empty, but a new execution has no timers"}
 }
 
 func (l *Limits) checkTimer(path string, at float64) (plan.Timer, error) {

@@ -258,7 +258,12 @@ func (a *applier) applyWithoutLosers(batch []*Write, abortErr error) {
 	suspects, _ := partition(batch, hasStatements)
 	rows, _ := a.readBack(suspects) // If the read fails, splitting still finds the loser.
 	outdated, others := partition(batch, func(w *Write) bool {
-		return w.IsCommit() && rows.get(w.encoded.ID).version > w.encoded.Base
+		for part := range w.parts {
+			if hasStatements(w) && rows.get(part.ID).version > part.Base {
+				return true
+			}
+		}
+		return false
 	})
 	switch {
 	case len(outdated) > 0:

@@ -9,7 +9,6 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/internal/base/failure"
-	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/internal/base/retry"
 	"github.com/quorate/quorate/internal/sql/rivals"
 	"github.com/quorate/quorate/store/engine"
@@ -105,7 +104,6 @@ func (s *Store) tryUpdate(ctx context.Context, deadline time.Time, id string, fn
 	} else if err != nil {
 		return Committed{}, false, s.unlessRepeat(ctx, id, c.ProcessedEvent, err)
 	}
-	hidden.Of(c).RefusesRepeat = true
 	done, err = s.Commit(ctx, c)
 	return done, errors.Is(err, ErrConflict) && !errors.Is(err, ErrGone), err
 }

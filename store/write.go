@@ -41,6 +41,7 @@ type Write struct {
 	// settledState is the [ownState] of the update that is being settled, or nil.
 	settledState *Execution
 	victim       *cleanup.Victim // what a deletion removes, or nil
+	joint        *joint          // set in the head of a joint write
 	// successorTokens holds the tokens of the later commits in this commit's chain: see chain.go.
 	successorTokens atomic.Pointer[[]string]
 }
@@ -92,10 +93,6 @@ func (s *Store) PrepareCommit(c *Commit) (*Write, error) {
 	if e.Version == 0 {
 		version = cmp.Or(int64(hidden.Of(c).FirstVersion), 1)
 	}
-	if before := hidden.Of(c).SeriesBase; before != nil {
-		c = c.basedOn(before)
-		e = c.Execution
-	}
 	now := clock.Now(s.eng)
 	if e.Version == 0 {
 		now = s.versions.creationTime(e.ID, now)
@@ -121,7 +118,7 @@ func (s *Store) PrepareCommit(c *Commit) (*Write, error) {
 		r.Moved = e.base.sortTimeAfter(e, r.List, r.Moved)
 		changesPlace := e.base.definition != r.Definition || e.base.list != r.List || e.base.moved != r.Moved
 		// Without a token, another program may have written the row and left its indexed columns stale.
-		r.Relist = e.base.token == "" || changesPlace || version != e.Version+1
+		r.Relist = e.base.token == "" || changesPlace
 	}
 	var err error
 	if r.Data, err = encodeExecution(e, version, l.stateLimit(e, r.List)); err != nil {
@@ -132,16 +129,11 @@ func (s *Store) PrepareCommit(c *Commit) (*Write, error) {
 	if err != nil {
 		return nil, err
 	}
-	if c.ProcessedEvent != "" {
-		// A new execution has processed nothing.
-		r.Processed.MustBeNew = hidden.Of(c).RefusesRepeat && r.Base > 0
-	}
 	bytes, err := w.addStatements(c, &s.traits)
 	if err != nil {
 		return nil, err
 	}
-	// The size is an estimate. Here and in other writes, the constant stands for tokens, numbers and framing.
-	size += bytes + len(r.Data) + 2*len(e.ID) + len(r.Definition) + len(r.Summary) + 160
+	size += bytes + stateSize(&w.encoded)
 	if size > l.MaxCommit {
 		return nil, tooLarge("commit", size, l.MaxCommit)
 	}
@@ -153,13 +145,10 @@ func (s *Store) PrepareCommit(c *Commit) (*Write, error) {
 	return w, nil
 }
 
-// basedOn returns a copy of c that expects to find the given state.
-func (c *Commit) basedOn(before *Execution) *Commit {
-	rebased := *c
-	rebased.Execution = c.Execution.Clone()
-	rebased.Execution.Version = before.Version
-	rebased.Execution.base = before.base
-	return &rebased
+// stateSize estimates what a commit adds to a request without its side effects. Here and in other writes, the constant
+// stands for tokens, numbers and framing.
+func stateSize(w *plan.Write) int {
+	return len(w.Data) + 2*len(w.ID) + len(w.Definition) + len(w.Summary) + 160
 }
 
 func (l *Limits) checkExecution(e *Execution) error {

@@ -134,19 +134,18 @@ var commitCases = []storeCase{
 			e.Errorf("got %+v", got)
 		}
 	}},
-	{promise: "a processed event that is in the ledger already is kept and is no error", run: func(e *env) {
-		done := e.create("x")
-		for range 2 {
-			done = e.ok(e.Commit(e.ctx, &store.Commit{Execution: done.Execution(), ProcessedEvent: "seen", Emits: []store.Emit{emit("a")}}))
-		}
+	{promise: "a commit whose processed event is in the ledger already is gone", run: func(e *env) {
+		done := e.ok(e.Commit(e.ctx, &store.Commit{Execution: e.create("x").Execution(), ProcessedEvent: "seen", Emits: []store.Emit{emit("a")}}))
+		_, err := e.Commit(e.ctx, &store.Commit{Execution: done.Execution(), ProcessedEvent: "seen", Emits: []store.Emit{emit("b")}})
+		e.wantErr(err, store.ErrGone)
 		if n := e.count("processed_events"); n != 1 {
 			e.Errorf("%d rows in the ledger, want 1", n)
 		}
-		if n := e.count("outbox"); n != 2 || done.Version != 3 {
-			e.Errorf("%d rows in the outbox at version %d, want 2 at 3", n, done.Version)
+		if n := e.count("outbox"); n != 1 || e.load("x").Version != 2 {
+			e.Errorf("%d rows in the outbox at version %d, want 1 at 2", n, e.load("x").Version)
 		}
 	}},
-	{promise: "only that clash is ignored, any other refusal fails the whole commit", before: func(e *env) {
+	{promise: "any other refusal of the event fails the whole commit too", before: func(e *env) {
 		e.define(`CREATE TABLE IF NOT EXISTS processed_events(execution_id TEXT NOT NULL,event_id TEXT NOT NULL CHECK(event_id<>'illegal'),PRIMARY KEY(execution_id,event_id))`)
 	}, run: func(e *env) {
 		e.create("x")

@@ -30,7 +30,7 @@ var duplicateRequestCases = []storeCase{
 			done := e.ok(e.Commit(e.ctx, full(execution(id), id)))
 			x := done.Execution()
 			for range 3 {
-				x = e.ok(e.Commit(e.ctx, full(x, id))).Execution()
+				x = e.ok(e.Commit(e.ctx, full(x, fmt.Sprint(id, "-", x.Version)))).Execution()
 			}
 			e.tap.playAlways(nil)
 			if got := e.load(id); got.Version != 4 {
@@ -144,7 +144,7 @@ var duplicateRequestCases = []storeCase{
 		}
 		for _, commit := range []func(x *store.Execution) *store.Commit{
 			func(x *store.Execution) *store.Commit { return &store.Commit{Execution: x} },
-			func(x *store.Execution) *store.Commit { return full(x, x.ID) },
+			func(x *store.Execution) *store.Commit { return full(x, fmt.Sprint(x.ID, x.Version)) },
 		} {
 			x, y := execution(store.NewID()), execution(store.NewID())
 			e.tap.play(repeated(x.ID), repeated(x.ID), repeated(x.ID, y.ID))

@@ -224,7 +224,7 @@ var updateCases = []storeCase{
 	}},
 	{promise: "an update does not begin again where the outcome is unknown", options: []store.Option{store.WithTimeLimit(brief)}, run: func(e *env) {
 		e.create("x")
-		e.tap.playAlways(answerLost)
+		e.tap.playAlways(requestLost)
 		calls := 0
 		_, err := e.Update(e.ctx, "x", func(c *store.Commit) error { calls++; return nil })
 		e.tap.playAlways(nil)

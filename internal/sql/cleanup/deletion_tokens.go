@@ -9,8 +9,8 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// A transaction that stores the tokens of deletions also removes expired ones, and may remove more than it stores. The
-// table thus holds only the last hours of deletions, even if no fleet runs and each process is short-lived.
+// A transaction that stores the tokens of deletions or receipts also removes expired ones, and may remove more than it stores. The
+// table thus holds only recent ones, even if no fleet runs and each process is short-lived.
 
 const sweptPerToken = 4
 
@@ -22,23 +22,29 @@ type tokenSweep struct {
 	sweptUpTo *atomic.Int64
 }
 
-// useInboxSequence takes a number from the inbox's sequence if none has been taken yet. Release 0.12 would otherwise take
-// a token for a sign that the tables were copied without their sequences, and refuse to start.
-const useInboxSequence = `SELECT nextval(q) AS n FROM CAST(pg_get_serial_sequence('quorate_inbox','seq') AS regclass) q` +
-	` WHERE CASE WHEN has_sequence_privilege(q,'USAGE') THEN pg_sequence_last_value(q) IS NULL END`
-
 // appendTokenSweep appends the sweep to a transaction that stores so many tokens. It returns nil if there are none.
 func appendTokenSweep(stmts []engine.Statement, db DB, stored int) ([]engine.Statement, *tokenSweep) {
 	if stored == 0 {
 		return stmts, nil
 	}
-	if db.isPostgres() {
-		stmts = append(stmts, engine.Statement{Name: "sweep", SQL: useInboxSequence})
-	}
 	s := &tokenSweep{index: len(stmts), most: int64(sweptPerToken * stored), upTo: db.now(), sweptUpTo: cmp.Or(db.SweptUpTo, new(atomic.Int64))}
-	from := time.UnixMilli(s.sweptUpTo.Load())
-	args := []engine.Value{engine.Text(plan.ExpiringAt(from)), engine.Text(plan.ExpiringAt(s.upTo)), engine.Int(s.most)}
-	return append(stmts, engine.Statement{Name: "sweep", SQL: requests.removeFirst(db), Args: args}), s
+	expired := plan.Tokens{From: plan.ExpiringAt(time.UnixMilli(s.sweptUpTo.Load())), To: plan.ExpiringAt(s.upTo)}
+	return append(stmts, removeTokens(db, expired, s.most)), s
+}
+
+func removeTokens(db DB, some plan.Tokens, most int64) engine.Statement {
+	from, to := tokens(some)
+	return engine.Statement{Name: "sweep", SQL: requests.removeFirst(db), Args: []engine.Value{from, to, engine.Int(most)}}
+}
+
+// SweepTokens adds a sweep for so many stored tokens to the transaction.
+func (r *Removal) SweepTokens(db DB, stored int) {
+	r.Statements, r.sweep = appendTokenSweep(r.Statements, db, stored)
+}
+
+// RemoveTokens adds the removal of the first tokens of a range to the transaction.
+func (r *Removal) RemoveTokens(db DB, some plan.Tokens, most int64) {
+	r.Statements = append(r.Statements, removeTokens(db, some, most))
 }
 
 // read notes how far the sweep has got, so that the next one need not pass PostgreSQL's dead rows.

@@ -17,7 +17,7 @@ func ConflictAbortsBatch(writes []*Write, traits *engine.Traits) bool {
 	for _, w := range writes {
 		if w.Kind == KindCommit {
 			commits++
-			undoable = undoable || w.countSideRows() > 0
+			undoable = undoable || w.needsUndoing()
 		}
 	}
 	return commits > 1 && undoable

@@ -13,6 +13,8 @@
 // sqlite_optimistic.go, sqlite_conditional.go, postgres_optimistic.go and postgres_conditional.go. PostgreSQL uses its
 // optimistic form only for batches that send or handle events.
 //
+// joint.go makes several commits win or lose together, and joint_receipts.go records what became of them.
+//
 // In every form, the second copy of a request has no effect, so a request whose response was lost can be resent.
 // A commit simply loses to its first copy. send_tokens.go protects events, which leave no row once they are handled.
 // tombstone.go protects a creation whose row has been deleted, and application.go the application's statements.
@@ -54,6 +56,7 @@
 //   - sqlite_optimistic.go, sqlite_conditional.go and postgres_conditional.go: its text in each form, and its place
 //     in emitPostgres
 //   - store/commit.go and store/side_effects.go: its field in Commit, its line in Join, and how it is checked and encoded
+//   - store/joint.go: how the rows of several changes are merged
 //   - store/schema.go: its table
 //   - store/storetest/case_commit.go: what it promises
 package plan

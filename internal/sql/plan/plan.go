@@ -14,9 +14,10 @@ const (
 	create statement = iota // The compare-and-swap statements, which write the executions.
 	update
 	relist
-	createTaking // This and the next three exist only on PostgreSQL.
+	createTaking // This and the next four exist only on PostgreSQL.
 	relistAhead
 	relistOnce
+	relistJoint
 	relistTaking
 
 	take // The side effects of commits.
@@ -65,10 +66,18 @@ const (
 	ahead // only on SQLite
 	requireUndeleted
 
-	loseExecutions // These find the losers in sqliteConditional.
+	loseExecutions // These find the losers in sqliteConditional, and among the joints on PostgreSQL.
 	loseTimers
 	loseEvents
 	loseProcessed
+
+	loseReads // These serve joints: see joint.go.
+	loseHeads
+	loseWithHeads
+	markLosers
+	uncreate
+	vacate
+	dropVacated
 
 	lockExecutions // These take locks on PostgreSQL.
 	lockTraces
@@ -95,11 +104,14 @@ var (
 // Plan is a batch of writes as one transaction.
 type Plan struct {
 	Statements []engine.Statement
+	// ExtraResults are those of the extra statements that were passed to [Build]. [Plan.Read] sets them.
+	ExtraResults []engine.Result
 
 	form         *form
 	traits       *engine.Traits
 	writes       []*Write
 	commits      []*Write
+	joints       []*Joint
 	aheadCommits []*Write                      // the commits with an [Ahead] condition
 	casRows      [numCAS]Rows                  // the rows of the compare-and-swap statements
 	otherRows    []Rows                        // the rows of the other statements that the batch needs, which are few
@@ -115,7 +127,8 @@ type Plan struct {
 	casCommits [numCAS][]*Write  // the commit for each row in casRows
 	swaps      []swap
 
-	listOfLosers int // the index of listLost in Statements, if the plan has it
+	listOfLosers       int // the index of listLost in Statements, if the plan has it
+	extraFrom, extraTo int // the indexes of the extra statements
 }
 
 // swap is an emitted compare-and-swap statement, whose result shows which of its commits won.
@@ -126,9 +139,12 @@ type swap struct {
 }
 
 // Build returns the plan for a batch, which must not have two writes for one execution. traceMax is the number of
-// steps to keep in a trace, or 0 for all. If conditional is true, Build does not use an optimistic form.
-func Build(writes []*Write, traits *engine.Traits, traceMax int, conditional bool) *Plan {
-	p := &Plan{traits: traits, writes: writes, form: &sqliteOptimistic}
+// steps to keep in a trace, or 0 for all. If conditional is true, Build does not use an optimistic form. The extra
+// statements run after the writes, and before the statements of the application.
+func Build(writes []*Write, traits *engine.Traits, traceMax int, conditional bool, extra ...engine.Statement) *Plan {
+	p := &Plan{traits: traits, form: &sqliteOptimistic}
+	writes = p.expandJoints(writes)
+	p.writes = writes
 	switch {
 	case !conditional && suitsPostgresOptimistic(writes, traits):
 		p.form = &postgresOptimistic
@@ -209,6 +225,7 @@ func Build(writes []*Write, traits *engine.Traits, traceMax int, conditional boo
 		}
 	}
 	p.addUnstored()
+	p.emitReceipt()
 	switch p.form {
 	case &postgresOptimistic:
 		p.addTakes()
@@ -224,6 +241,8 @@ func Build(writes []*Write, traits *engine.Traits, traceMax int, conditional boo
 	}
 	p.emitClaims()
 	p.emit(requireUndeleted)
+	p.extraFrom, p.extraTo = len(p.Statements), len(p.Statements)+len(extra)
+	p.Statements = append(p.Statements, extra...)
 	p.emitApplication()
 	return p
 }
@@ -279,7 +298,7 @@ func (p *Plan) addAs(t *Text, s statement, w *Write, values ...engine.Value) {
 	r.addRow(w, values...)
 }
 
-// addRow adds a row. It prepends the row number, id and token to values, as far as the text asks for them.
+// addRow adds a row. It prepends the row number, id, token and mark to values, as far as the text asks for them.
 func (r *Rows) addRow(w *Write, values ...engine.Value) {
 	t := r.Text
 	if t.hasRowNumber {
@@ -290,6 +309,9 @@ func (r *Rows) addRow(w *Write, values ...engine.Value) {
 	}
 	if t.hasToken {
 		r.Args = append(r.Args, engine.Text(w.Token))
+	}
+	if t.hasMark {
+		r.Args = append(r.Args, engine.Text(w.Joint.Receipt.Mark()))
 	}
 	r.Args = append(r.Args, values...)
 }
@@ -351,12 +373,12 @@ func (p *Plan) addSideEffects(w *Write, traceMax int) {
 	for _, t := range w.Fires {
 		p.add(fire, w, engine.Text(t.Path), engine.Float(t.At))
 	}
-	if w.Processed.Event != "" {
+	for _, event := range w.Processed.Events {
 		s := processed
-		if w.Processed.MustBeNew && p.form == &sqliteOptimistic {
+		if w.needsNewEvents() && p.form == &sqliteOptimistic {
 			s = processedNew
 		}
-		p.add(s, w, engine.Text(w.Processed.Event), engine.Int(w.Processed.At))
+		p.add(s, w, engine.Text(event), engine.Int(w.Processed.At))
 	}
 	for _, r := range w.Replies {
 		p.add(reply, w, engine.Text(r.Call), engine.Int(r.Expires), engine.Text(r.Data))
@@ -390,6 +412,25 @@ func (p *Plan) addSideEffects(w *Write, traceMax int) {
 		p.add(trace, w, engine.Text(w.Trace))
 		if traceMax > 0 {
 			p.add(trim, w, engine.Int(int64(traceMax)))
+		}
+	}
+}
+
+// addConditions adds the rows that find out whether a commit or read loses. at is its expected version.
+func (p *Plan) addConditions(w *Write, at engine.Value) {
+	p.add(loseExecutions, w, engine.Text(w.ID), at)
+	if w.SideEffects == nil {
+		return
+	}
+	for _, t := range w.Fires {
+		p.add(loseTimers, w, engine.Text(t.Path), engine.Float(t.At))
+	}
+	for _, row := range w.Takes {
+		p.add(loseEvents, w, engine.Int(row.Seq), engine.Text(row.Fingerprint))
+	}
+	if w.needsNewEvents() {
+		for _, event := range w.Processed.Events {
+			p.add(loseProcessed, w, engine.Text(event))
 		}
 	}
 }
@@ -478,7 +519,7 @@ func (p *Plan) Read(results []engine.Result) bool {
 	var ok bool
 	switch p.form {
 	case &postgresConditional:
-		ok = p.readPostgresConditional(results)
+		ok = p.readPostgresConditional(results) && p.readUncreated(results)
 	case &sqliteConditional:
 		ok = p.readSQLiteConditional(results)
 	default:
@@ -492,6 +533,7 @@ func (p *Plan) Read(results []engine.Result) bool {
 		p.readDrops(results)
 		p.readUnstored(results)
 		p.readRequests(results)
+		p.ExtraResults = results[p.extraFrom:p.extraTo]
 	}
 	return ok
 }

@@ -21,7 +21,7 @@ func full() []*plan.Write {
 	var writes []*plan.Write
 	for i, id := range []string{"f", "b", "d", "a", "e", "c"} {
 		c := &plan.Commit{Definition: "d", List: "DONE", Data: `{"id":"` + id + `"}`, SideEffects: &plan.SideEffects{SideRows: plan.SideRows{
-			Processed: plan.Processed{Event: "p", At: 1}, Labels: []plan.Label{{Name: "n", Value: "v"}}, Emits: []plan.Emit{{Event: "{}"}, {Target: engine.Text("t"), Event: "{}"}}, Cancels: []string{"/b"},
+			Processed: plan.Processed{Events: []string{"p"}, At: 1}, Labels: []plan.Label{{Name: "n", Value: "v"}}, Emits: []plan.Emit{{Event: "{}"}, {Target: engine.Text("t"), Event: "{}"}}, Cancels: []string{"/b"},
 			Schedules: []plan.Timer{{Path: "/a", At: 1.5}}, Spawns: []plan.Spawn{{Child: "c", Context: "{}"}}, Trace: "{}",
 		}}}
 		if i >= 2 {
@@ -134,11 +134,11 @@ func TestOrderOfStatements(t *testing.T) {
 	rest := []string{"ack outbox", "ack spawns", "delete timer", "append trace", "trim"}
 	sides := []string{"emit", "processed", "cancel", "schedule", "spawn", "trace", "trim", "label"}
 	if got, want := names(plan.Build(append(full(), beside()...), &traits, 10, false)), slices.Concat(
-		[]string{"create", "check", "update", "check", "relist", "check", "fire", "check"}, rest, sides); !slices.Equal(got, want) {
+		[]string{"create", "check", "update", "check", "relist", "check", "fire", "check", "processed", "check"}, rest, sides); !slices.Equal(got, want) {
 		t.Errorf("optimistic: %q\nwant %q", got, want)
 	}
 	if got, want := names(plan.Build(append(full(), beside()...), &traits, 10, true)), slices.Concat(
-		[]string{"forget", "lose", "lose", "lost", "create", "update", "relist", "fire"}, rest, sides); !slices.Equal(got, want) {
+		[]string{"forget", "lose", "lose", "lose", "lost", "create", "update", "relist", "fire"}, rest, sides); !slices.Equal(got, want) {
 		t.Errorf("conditional: %q\nwant %q", got, want)
 	}
 	postgres := traits

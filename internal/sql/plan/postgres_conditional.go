@@ -133,6 +133,9 @@ var postgresConditional = form{
 	deferEvent:   deferWhere(`quorate_inbox.seq=ANY(ARRAY[w.seq]) AND ` + isSameEventPostgres),
 	dropEvents:   dropPostgres,
 
+	loseExecutions: loseExecutionsPostgres, loseTimers: loseTimersPostgres, loseEvents: loseEventsPostgres, loseProcessed: loseProcessedPostgres,
+	markLosers: markLosersPostgres, relistJoint: relistJointPostgres, uncreate: uncreatePostgres, vacate: vacatePostgres, dropVacated: dropVacatedPostgres,
+
 	lockExecutions: NewText("lock", `WITH w(id) AS (VALUES {(?)}) SELECT e.id AS id FROM w JOIN executions e ON e.id`+equalsRowID+
 		` ORDER BY w.id COLLATE "C" FOR NO KEY UPDATE OF e`),
 	lockTraces: NewText("lock", `WITH w(bucket,alone) AS (VALUES {(?,?)}) SELECT count(CASE WHEN w.alone=1`+
@@ -148,9 +151,9 @@ func (p *Plan) emitPostgres() {
 		id, token, summary, data := engine.Text(w.ID), engine.Text(w.Token), engine.Text(w.Summary), engine.Text(w.Data)
 		definition, list := engine.Text(w.Definition), engine.Text(w.List)
 		created, moved, stored := engine.Int(w.Created), engine.Int(w.Moved), engine.Int(w.Version)
-		version := w.expectedVersion(&expected, len(p.commits))
-		if n, ok := version.Int(); ok {
-			version = engine.Text(strconv.FormatInt(n, 10)) // All values of a column must have the same type.
+		version := w.expectedText(&expected, len(p.commits))
+		if w.Joint != nil && !p.IsPostgresOptimistic() {
+			p.addJointPostgres(w, version)
 		}
 		switch {
 		case w.Base == 0 && w.Consumes() && p.IsPostgresOptimistic():
@@ -159,6 +162,8 @@ func (p *Plan) emitPostgres() {
 			p.addSwap(createTaking, w, id, definition, token, created, moved, list, summary, data, stored, seqArray(w.Takes), fingerprintArray(w.Takes))
 		case w.Base == 0:
 			p.addSwap(create, w, id, definition, token, created, moved, list, summary, data, stored)
+		case w.Joint.IsCompound():
+			p.addSwap(relistJoint, w, id, version, token, summary, data, definition, list, moved, stored, engine.Text(w.Joint.Receipt.Mark()))
 		case w.IsAhead():
 			p.addSwap(relistAhead, w, id, version, token, summary, data, definition, list, moved, stored, engine.Int(w.Ahead.Known), engine.Int(w.Ahead.Due))
 		case w.Consumes() && len(w.Fires)+len(w.Takes) == 0:
@@ -169,6 +174,7 @@ func (p *Plan) emitPostgres() {
 			p.addSwap(relist, w, id, version, token, summary, data, definition, list, moved, stored)
 		}
 	}
+	p.addReadsPostgres(&expected)
 	p.addLocks()
 	p.addCallLocks(sorted)
 	p.emit(ackOutbox, ackSpawns, lockTraces, lockCalls)
@@ -179,16 +185,19 @@ func (p *Plan) emitPostgres() {
 	p.emitSwaps(relistAhead, nil)
 	p.emitSwaps(relistOnce, nil)
 	p.emitSwaps(relistTaking, nil)
+	p.emit(markLosers, loseExecutions, loseTimers, loseEvents, loseProcessed)
+	p.emitSwaps(relistJoint, nil)
+	p.emit(uncreate, vacate, dropVacated)
 	p.emit(deleteTimer, appendTrace, trimAppended, sendToken, sendUnchecked, sendOnce, sendByKind, request, unstored, sendKeyed, markEvent, checkpoint, appendStream, trimStream, deferEvent, take, replyDropped, dropEvents,
 		fire, appendOutbox, processed, cancel, schedule, spawn, trace, trim, stop, send, reply, label, child, requireEvent, requireStreamEnd, journal, earlierJob, trimEarlier)
 }
 
 // newEvent is the event that the commit requires to be unprocessed, or an empty text.
 func (w *Write) newEvent() engine.Value {
-	if !w.Processed.MustBeNew {
+	if !w.needsNewEvents() {
 		return engine.Text("")
 	}
-	return engine.Text(w.Processed.Event)
+	return engine.Text(w.Processed.Events[0])
 }
 
 // firesJSON is the list of a commit's fired timers in one parameter.
@@ -261,7 +270,7 @@ func (p *Plan) addLocks() {
 	// Deleting a timer needs the lock on its execution, because a commit may be rescheduling it. A commit that checks
 	// its timers needs that lock in an earlier statement, because a statement that waits for a lock keeps its old
 	// snapshot. To preserve the lock order, all existing executions of the batch are then locked at once. The same
-	// applies if two statements update them.
+	// applies if two statements update them, and to the executions of a joint.
 	removesTimers := len(p.rowsOf(deleteTimer).Args) > 0
 	updateStatements := 0
 	for _, s := range [...]statement{relist, relistAhead, relistOnce} {
@@ -269,8 +278,14 @@ func (p *Plan) addLocks() {
 			updateStatements++
 		}
 	}
-	if removesTimers || len(p.rowsOf(relistTaking).Args) > 0 || updateStatements > 1 {
+	checksBeforeUpdating := len(p.rowsOf(relistTaking).Args)+len(p.rowsOf(loseExecutions).Args) > 0
+	if removesTimers || checksBeforeUpdating || updateStatements > 1 {
 		var ids []string
+		for _, j := range p.joints {
+			for _, read := range j.Reads {
+				ids = append(ids, read.ID)
+			}
+		}
 		for _, w := range p.writes {
 			updatesExecution := w.Kind == KindCommit && w.Base > 0
 			if w.Kind == KindDeleteTimer || updatesExecution {

@@ -42,8 +42,11 @@ func suitsPostgresOptimistic(writes []*Write, traits *engine.Traits) bool {
 			continue
 		}
 		hasCommits = true
+		if w.Joint.IsCompound() {
+			return false
+		}
 		if w.SideEffects != nil {
-			if len(w.Fires) > 0 || w.Processed.MustBeNew {
+			if len(w.Fires) > 0 || w.needsNewEvents() {
 				return false
 			}
 			handlesEvents = handlesEvents || len(w.Takes)+len(w.Journal)+len(w.RequiredEvents) > 0

@@ -22,11 +22,10 @@ const clearLost = `DELETE FROM quorate_lost WHERE true`
 var listLost = engine.Statement{Name: "lost", SQL: `UPDATE quorate_lost SET id=id RETURNING id`, Returning: true}
 
 // loseStatements find the losers. Each adds those that the earlier ones have not found.
-var loseStatements = []statement{loseExecutions, loseTimers, loseEvents, loseProcessed, ahead}
+var loseStatements = []statement{loseExecutions, loseTimers, loseEvents, loseProcessed, ahead, loseReads, loseHeads, loseWithHeads}
 
 var sqliteConditional = form{
-	loseExecutions: NewText("lose", `WITH w(id,at) AS (VALUES {(?,?)}) INSERT INTO quorate_lost(id) SELECT w.id FROM w WHERE `+
-		`CASE WHEN w.at=0 THEN EXISTS(SELECT 1 FROM executions WHERE id=w.id) ELSE NOT EXISTS(SELECT 1 FROM executions WHERE `+isBase+`) END`).
+	loseExecutions: NewText("lose", `WITH w(id,at) AS (VALUES {(?,?)}) INSERT INTO quorate_lost(id) SELECT w.id FROM w WHERE `+isStale).
 		withSingleRow(`INSERT INTO quorate_lost(id) SELECT ?1 WHERE ` +
 			`CASE WHEN ?2=0 THEN EXISTS(SELECT 1 FROM executions WHERE id=?1) ELSE NOT EXISTS(SELECT 1 FROM executions WHERE id=?1 AND (?2=version||':'||commit_token OR ?2=version)) END`),
 	loseTimers: NewText("lose", `WITH w(id,path,at) AS (VALUES {(?,?,?)}) INSERT INTO quorate_lost(id) SELECT w.id FROM w WHERE `+
@@ -88,22 +87,13 @@ var sqliteConditional = form{
 func (p *Plan) emitSQLiteConditional() {
 	var expected strings.Builder
 	for _, w := range p.commits {
-		p.add(loseExecutions, w, engine.Text(w.ID), w.expectedVersion(&expected, len(p.commits)))
-		if w.SideEffects != nil {
-			for _, t := range w.Fires {
-				p.add(loseTimers, w, engine.Text(t.Path), engine.Float(t.At))
-			}
-			for _, row := range w.Takes {
-				p.add(loseEvents, w, engine.Int(row.Seq), engine.Text(row.Fingerprint))
-			}
-			if w.Processed.MustBeNew {
-				p.add(loseProcessed, w, engine.Text(w.Processed.Event))
-			}
-		}
+		p.addConditions(w, w.expectedVersion(&expected, len(p.commits)))
 	}
+	p.addJointsSQLite(&expected)
 	p.Statements = append(p.Statements, engine.Statement{Name: "forget", SQL: clearLost})
 	p.addAhead()
 	p.emit(loseStatements...)
+	p.emit(markLosers)
 	if p.needsListOfLosers() {
 		p.listOfLosers = len(p.Statements)
 		p.Statements = append(p.Statements, listLost)

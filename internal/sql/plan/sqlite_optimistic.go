@@ -1,7 +1,9 @@
 package plan
 
 import (
+	"slices"
 	"strconv"
+	"strings"
 
 	"github.com/quorate/quorate/internal/sql/inboxrow"
 	"github.com/quorate/quorate/store/engine"
@@ -174,11 +176,13 @@ func (p *Plan) emitSQLiteOptimistic() {
 	if mayAddCheckStatements {
 		capacity *= 2
 	}
-	p.Statements = make([]engine.Statement, 0, capacity+1) // the sender may add a notification
+	p.Statements = slices.Grow(p.Statements, capacity+1) // the sender may add a notification
+	p.addJointsSQLite(new(strings.Builder))
+	p.emit(loseReads)
 	for _, s := range casStatements {
 		p.emitSwaps(s, func(cas *swap) {
 			// A single commit without side effects leaves nothing to undo, and the row count shows whether it won.
-			needsCheck := len(cas.commits) > 1 || cas.commits[0].countSideRows() > 0
+			needsCheck := len(cas.commits) > 1 || cas.commits[0].needsUndoing()
 			if needsCheck {
 				cas.checked = true
 				p.requireRowCount(len(cas.commits))
@@ -199,6 +203,9 @@ func (p *Plan) emitSQLiteOptimistic() {
 	p.emit(ahead)
 	p.emit(sideStatements...)
 }
+
+// needsUndoing reports whether other statements would take effect if the commit lost without aborting its transaction.
+func (c *Commit) needsUndoing() bool { return c.Joint != nil || c.countSideRows() > 0 }
 
 // requireRowCount makes the transaction abort unless the last emitted statement changes that many rows.
 func (p *Plan) requireRowCount(rowCount int) {

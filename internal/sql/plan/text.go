@@ -23,9 +23,9 @@ type Text struct {
 	returning, singleRowReturning bool
 	isUnshared                    bool // each row gets a statement of its own, on any engine
 
-	// These say which values precede a row's own values, in this order: the row's number, the execution's id, and the
-	// write's token.
-	hasRowNumber, hasID, hasToken bool
+	// These say which values precede a row's own values, in this order: the row's number, the execution's id, the
+	// write's token, and the mark of its joint.
+	hasRowNumber, hasID, hasToken, hasMark bool
 }
 
 // NewText parses a text. name identifies the statement in logs, metrics and test doubles.
@@ -80,6 +80,7 @@ func (t *Text) unshared() *Text      { t.isUnshared = true; return t }
 func (t *Text) withRowNumber() *Text { t.hasRowNumber = true; return t }
 func (t *Text) withID() *Text        { t.hasID = true; return t }
 func (t *Text) withToken() *Text     { t.hasToken = true; return t }
+func (t *Text) withMark() *Text      { t.hasMark = true; return t }
 
 // sql returns the statement for n rows.
 func (t *Text) sql(n int) string {

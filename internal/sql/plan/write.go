@@ -60,6 +60,7 @@ type Commit struct {
 	List       string // the key by which lists find the execution, from its status and parent
 	Summary    string // what lists show, so that they need not read Data
 	Data       string // the execution as JSON
+	Joint      *Joint // or nil
 
 	*SideEffects // nil if the commit writes only the state
 }
@@ -108,12 +109,10 @@ type Child struct {
 	Data     string
 }
 
-// Processed is a row of processed_events. At is in microseconds since 1970.
+// Processed holds rows of processed_events. At is in microseconds since 1970.
 type Processed struct {
-	Event string
-	At    int64
-	// MustBeNew makes the commit lose if the row exists.
-	MustBeNew bool
+	Events []string
+	At     int64
 }
 
 // Label is a text by which the execution is found.
@@ -219,8 +218,12 @@ type SeqRange struct {
 // Consumes reports whether the commit handles events or timers, and therefore loses if they are gone or
 // already processed.
 func (c *Commit) Consumes() bool {
-	return c.SideEffects != nil && (len(c.Fires)+len(c.Takes) > 0 || c.Processed.MustBeNew)
+	return c.SideEffects != nil && (len(c.Fires)+len(c.Takes) > 0 || c.needsNewEvents())
 }
+
+// needsNewEvents reports whether the commit loses if one of its events is already recorded. A new execution has
+// processed nothing.
+func (c *Commit) needsNewEvents() bool { return c.Base > 0 && len(c.Processed.Events) > 0 }
 
 // countSideRows returns how many rows a commit writes beside the state.
 func (c *Commit) countSideRows() int {
@@ -228,9 +231,7 @@ func (c *Commit) countSideRows() int {
 		return 0
 	}
 	n := len(c.Emits) + len(c.Fires) + len(c.Cancels) + len(c.Schedules) + len(c.Spawns) + len(c.Takes) + len(c.Stops) + len(c.Sends) + len(c.Replies) + len(c.Labels) + len(c.Children) + len(c.Journal) + len(c.RequiredEvents) + len(c.Statements)
-	if c.Processed.Event != "" {
-		n++
-	}
+	n += len(c.Processed.Events)
 	if c.Trace != "" {
 		n++
 	}
@@ -259,4 +260,12 @@ func (c *Commit) expectedVersion(b *strings.Builder, batch int) engine.Value {
 	b.WriteByte(':')
 	b.WriteString(c.BaseToken)
 	return engine.Text(b.String()[from:])
+}
+
+// expectedText is expectedVersion for PostgreSQL, where all values of a column must have the same type.
+func (c *Commit) expectedText(b *strings.Builder, batch int) engine.Value {
+	if c.Base == 0 || !c.BaseKnown {
+		return engine.Text(strconv.FormatInt(c.Base, 10))
+	}
+	return c.expectedVersion(b, batch)
 }

@@ -70,12 +70,8 @@ func TestADeletionIsNoSignOfACopy(t *testing.T) {
 		must(t, s.Close())
 		must(t, openStore(t, roles.App.Address))
 		must(t, openStore(t, roles.Owner.Address))
-		want := int64(1)
-		if mayUseSequence {
-			want = 2 // Release 0.12 refuses a database with any token if no number has been taken.
-		}
-		if n := next(t, roles.Owner, "quorate_inbox", "seq"); n != want {
-			t.Errorf("the inbox goes on at %d, want %d", n, want)
+		if n := next(t, roles.Owner, "quorate_inbox", "seq"); n != 1 {
+			t.Errorf("the inbox goes on at %d, want 1", n)
 		}
 	}
 }

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"time"
 
+	"github.com/quorate/quorate/actor"
 	"github.com/quorate/quorate/internal/sql/rivals"
 	"github.com/quorate/quorate/internal/testing/wire"
 	"github.com/quorate/quorate/store"
@@ -39,6 +40,7 @@ func (w *world) playStore() {
 	w.ok(s.AckSpawn(ctx, must(s.PendingSpawns(ctx, store.SpawnQuery{}))[0].Seq))
 
 	w.playLostCreation()
+	w.playTransaction()
 
 	w.scene("outbox of one target")
 	must(s.PendingOutbox(ctx, store.OutboxQuery{Target: "plain"}))
@@ -76,6 +78,35 @@ func (w *world) playLostCreation() {
 	if err := s.Delete(w.ctx, x); !errors.Is(err, store.ErrNotFound) {
 		w.Errorf("the same deletion again: %v", err)
 	}
+}
+
+// playTransaction changes, reads, creates and removes records together, and finds one absent. The first request is lost.
+func (w *world) playTransaction() {
+	w.scene("transaction")
+	link := &wire.Wire{Engine: w.eng}
+	synchronous := must(store.New(w.ctx, link, store.WithLogger(quiet)))
+	s := must(actor.New(synchronous))
+	defer func() { w.ok(errors.Join(s.Close(w.ctx), synchronous.Close())) }()
+	type value struct{ N int }
+	records := actor.RecordsOf[value](s, "plain")
+	change := func(v *value, c *store.Commit) error {
+		v.N++
+		c.ProcessedEvent = store.NewID()
+		return nil
+	}
+	for _, id := range []string{"changed", "read", "removed"} {
+		must(records.Save(w.ctx, actor.Record[value]{ID: id}).Await(w.ctx))
+	}
+	link.OnWrite(func([]engine.Statement, wire.Request) ([]engine.Result, error) {
+		link.OnWrite(nil)
+		return nil, wire.ErrLost
+	})
+	must(s.Transact(w.ctx, func(tx *actor.Tx) error {
+		in := records.In(tx)
+		_, _ = in.Load("read")
+		_, _ = in.Load("absent")
+		return errors.Join(in.Update("changed", change), in.Upsert("created", change), in.Remove("removed"))
+	}).Await(w.ctx))
 }
 
 // playTurns requests a turn on a busy execution, and withdraws the request.

@@ -1,0 +1,259 @@
+package actor
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+
+	"github.com/quorate/quorate/internal/base/hidden"
+	"github.com/quorate/quorate/store"
+)
+
+// maxTransactionIDs is how many records a transaction may ask for.
+const maxTransactionIDs = 100
+
+// Transact calls fn, and stores all of its changes or none, as if fn ran alone at one instant. That also covers the
+// records that fn has only read, or found absent. fn reaches records through [Records.In]. They may have different
+// definitions, and the timers, messages, jobs and SQL of their commits are part of the transaction.
+//
+// fn may run several times, always on one consistent state, and only its last run counts. The first call for a record
+// that is not loaded returns an error. That run is discarded, whatever fn returns, and the next run has the record. To
+// save those round trips, name the ids in prefetch. Choose the id of a new record before you call Transact, because a
+// function that makes a new id in each run never finishes loading.
+//
+// An error of fn discards all changes, and fails the future. [store.ErrSkip] discards them without an error. If a change
+// sets a [store.Commit.ProcessedEvent] that its record has already processed, the transaction fails with [store.ErrGone].
+//
+// A transaction can ask for 100 ids over all its runs, and its changes together must fit [store.Limits.MaxCommit].
+// Beyond that it fails with [store.ErrTooLarge]. It cannot list records, and reads that bypass tx are not checked.
+//
+// Transactions that share a record run one at a time, and those that are queued together are stored in one commit. A
+// transaction follows the writes that this store has already accepted for its records. Later transactions follow it only
+// if prefetch names all its records. In other respects, the rules and errors of [Store.Update] apply.
+func (s *Store) Transact(ctx context.Context, fn func(tx *Tx) error, prefetch ...string) *DoneFuture {
+	ids := make([]string, 0, min(len(prefetch), maxTransactionIDs))
+	var invalid error
+	for _, id := range prefetch {
+		if slices.Contains(ids, id) {
+			continue
+		}
+		if len(ids) == maxTransactionIDs {
+			invalid = tooManyIDs()
+			break
+		}
+		ids = append(ids, id)
+	}
+	return withoutResult(s.submitUpdate(ctx, "transact", fn, ids, invalid))
+}
+
+func withoutResult(f *UpdateFuture) *DoneFuture {
+	return convertFuture(f, func(store.Committed) (struct{}, error) { return struct{}{}, nil })
+}
+
+func tooManyIDs() error {
+	const reason = "asks for more than %d ids; if its function makes new ids, make them before the call of Transact"
+	return &store.InvalidError{Field: "transaction", Reason: fmt.Sprintf(reason, maxTransactionIDs), TooLarge: true}
+}
+
+// Tx is one run of the function of [Store.Transact]. Pass it to [Records.In]. It is valid only until that function
+// returns, and is not safe for concurrent use.
+type Tx struct {
+	owner *owner // nil once the run has ended
+	u     *update
+
+	views   []*view  // the records that it has read
+	changes []change // in the order in which they were made
+	// events holds each ProcessedEvent that it has set. It is true unless that change has failed.
+	events       map[event]bool
+	skippedFires []store.Timer
+
+	missing []string // the ids that it has asked for, and that are not loaded
+	err     error    // fails the transaction, whatever its function returns
+}
+
+// view is a record as a run sees it.
+type view struct {
+	record *record
+	state  *store.Execution // nil if it does not exist
+
+	isChanging, isRemoved, hasTrace bool
+}
+
+// change is one commit of a run, with the facts that decide which changes can be stored together.
+type change struct {
+	record *record
+	write  *store.Write
+	state  *store.Execution // nil for a removal
+
+	hasSideEffects, consumes, touchesInputs bool
+	hasSessionSQL, needsOwnTransaction      bool
+	isLast                                  bool // of its group
+}
+
+var errNotLoaded = errors.New("the record is not loaded yet, so the transaction's function will run again")
+
+// read returns the run's view of a record.
+func (tx *Tx) read(id string) (*view, error) {
+	if tx.err != nil {
+		return nil, tx.err
+	}
+	for _, v := range tx.views {
+		if v.record.id == id {
+			return v, nil
+		}
+	}
+	if !slices.Contains(tx.u.ids, id) {
+		return nil, tx.askFor(id)
+	}
+	o := tx.owner
+	r := o.records[id]
+	if r.err != nil {
+		return nil, tx.fail(r.err)
+	}
+	v := &view{record: r, state: r.stored}
+	if p, isRead := o.group.pending[r]; isRead {
+		v.state = p.state
+	}
+	tx.views = append(tx.views, v)
+	return v, nil
+}
+
+// askFor notes a record that the next run needs, and returns the error for this run.
+func (tx *Tx) askFor(id string) error {
+	if _, err := tx.owner.updater.core.st.PrepareLoad(id); err != nil {
+		return err
+	}
+	if slices.Contains(tx.missing, id) {
+		return errNotLoaded
+	}
+	if len(tx.u.ids)+len(tx.missing) >= maxTransactionIDs {
+		return tx.fail(tooManyIDs())
+	}
+	tx.missing = append(tx.missing, id)
+	return errNotLoaded
+}
+
+// fail makes the transaction fail with err, even if its function ignores that.
+func (tx *Tx) fail(err error) error {
+	tx.err = err
+	return err
+}
+
+func (tx *Tx) refuse(id, reason string) error {
+	return tx.fail(&store.InvalidError{Field: fmt.Sprintf("record %q", id), Reason: reason})
+}
+
+// readToChange is read for a call that changes or removes the record.
+func (tx *Tx) readToChange(id string, creates bool) (*view, error) {
+	v, err := tx.read(id)
+	switch {
+	case err != nil:
+		return nil, err
+	case v.isChanging:
+		return nil, tx.refuse(id, "is changed again by the function that changes it")
+	case v.state == nil && !creates:
+		return nil, &store.NotFoundError{ID: id}
+	case v.isRemoved:
+		return nil, tx.refuse(id, "cannot be created by the transaction that has removed it")
+	}
+	return v, nil
+}
+
+// change lets fn modify a copy of an execution. If the execution does not exist and creates is set, fn gets a commit
+// without one, and supplies it. The commit is encoded at once, so that an invalid one does not fail its group.
+func (tx *Tx) change(id string, creates bool, fn func(*store.Commit) error) error {
+	v, err := tx.readToChange(id, creates)
+	if err != nil {
+		return err
+	}
+	c, version := &store.Commit{}, int64(0)
+	if v.state != nil {
+		c.Execution, version = v.state.Clone(), v.state.Version
+	}
+	err = v.call(fn, c)
+	if errors.Is(err, store.ErrSkip) {
+		tx.skippedFires = c.Fires
+		return err
+	}
+	e := event{id, c.ProcessedEvent}
+	if eventErr := tx.noteEvent(v, c); eventErr != nil {
+		return eventErr
+	}
+	if err != nil {
+		return err
+	}
+	if c.Trace != nil && v.hasTrace {
+		return tx.refuse(id, "can get only one trace step in a transaction")
+	}
+	w, err := tx.prepare(c)
+	if err != nil {
+		return err
+	}
+	if c.Execution.ID != id || c.Execution.Version != version {
+		return &store.InvalidError{Field: "Execution", Reason: "must keep its ID and Version in the function passed to Update"}
+	}
+	if e.name != "" {
+		tx.events[e] = true
+	}
+	v.state, v.hasTrace = w.Next(), v.hasTrace || c.Trace != nil
+	tx.changes = append(tx.changes, tx.describe(v, c, w))
+	return nil
+}
+
+func (v *view) call(fn func(*store.Commit) error, c *store.Commit) error {
+	v.isChanging = true
+	defer func() { v.isChanging = false }()
+	return fn(c)
+}
+
+// noteEvent notes the ProcessedEvent of a change, and fails the transaction if that is known to be a repeat.
+func (tx *Tx) noteEvent(v *view, c *store.Commit) error {
+	if c.ProcessedEvent == "" {
+		return nil
+	}
+	o, e := tx.owner, event{v.record.id, c.ProcessedEvent}
+	if _, err := o.updater.core.st.PrepareIsProcessed(e.id, e.name); err != nil {
+		return err
+	}
+	if v.state != nil && (o.isRecorded[e] || o.group.events[e]) {
+		return tx.fail(fmt.Errorf("execution %q: %w: the event %q is %w", e.id, store.ErrConflict, e.name, store.ErrGone))
+	}
+	if tx.events == nil {
+		tx.events = make(map[event]bool, 1)
+	}
+	if tx.events[e] {
+		c.ProcessedEvent = "" // An earlier change of this run records it, as in a transfer to oneself.
+	} else {
+		tx.events[e] = false
+	}
+	return nil
+}
+
+func (tx *Tx) prepare(c *store.Commit) (*store.Write, error) {
+	hidden.Of(c).ReloadsAfterConflict = true
+	return tx.owner.updater.core.st.PrepareCommit(c)
+}
+
+func (tx *Tx) describe(v *view, c *store.Commit, w *store.Write) change {
+	st := hidden.Of(tx.owner.updater.core.st)
+	ch := change{record: v.record, write: w, state: v.state, hasSessionSQL: st.HasSessionSQL(c), needsOwnTransaction: st.NeedsOwnTransaction(c)}
+	ch.hasSideEffects = len(c.Emits)+len(c.Timers)+len(c.Spawns)+len(c.Sends)+len(c.Children)+len(c.Replies) > 0
+	ch.consumes = len(c.Fires)+len(c.Takes) > 0
+	ch.touchesInputs = ch.consumes || len(c.Timers) > 0
+	ch.isLast = c.Trace != nil || st.HasEarlierJob(c) || ch.needsOwnTransaction // A commit has room for only one of each.
+	return ch
+}
+
+// remove deletes the execution of a view. The deletion follows a commit, whose conditions it thus shares.
+func (tx *Tx) remove(v *view) error {
+	c := &store.Commit{Execution: v.state.Clone()}
+	c.Execution.Context = store.Object{}
+	w, err := tx.prepare(c)
+	if err != nil {
+		return err
+	}
+	v.state, v.isRemoved = nil, true
+	tx.changes = append(tx.changes, change{record: v.record, write: w})
+	return nil
+}

@@ -1,0 +1,200 @@
+package store
+
+import (
+	"errors"
+	"slices"
+
+	"github.com/quorate/quorate/internal/base/clock"
+	"github.com/quorate/quorate/internal/base/failure"
+	"github.com/quorate/quorate/internal/sql/cleanup"
+	"github.com/quorate/quorate/internal/sql/plan"
+	"github.com/quorate/quorate/store/engine"
+)
+
+// jointRequest is what a transaction needs beyond its plan if it has joint writes. A nil jointRequest does nothing.
+type jointRequest struct {
+	s       *Store
+	heads   []*Write
+	token   plan.IssuedToken // zero if the engine cannot lose a response
+	cleanup cleanup.Removal  // deletes the removed executions, and old tokens
+
+	isUnanswered bool
+}
+
+func isJoint(w *Write) bool { return w.joint != nil }
+
+// newJointRequest reads what belongs to the executions that the batch removes, and gives each joint its receipt.
+func (a *applier) newJointRequest(batch []*Write) (*jointRequest, error) {
+	if !slices.ContainsFunc(batch, isJoint) {
+		return nil, nil
+	}
+	s, now := a.s, clock.Now(a.s.eng)
+	r := &jointRequest{s: s}
+	r.heads, _ = partition(batch, isJoint)
+	var victims []*cleanup.Victim
+	for _, head := range r.heads {
+		for _, w := range head.joint.removed {
+			// The victim is the row as the commit leaves it, so a loser deletes nothing.
+			victims = append(victims, &cleanup.Victim{
+				ID: w.ID, Definition: w.Definition, Version: w.Version, Token: &w.Token, Created: w.Created,
+				Receipt: plan.DeletionToken(w.ID, w.Created, now),
+			})
+		}
+	}
+	if len(victims) > 0 {
+		var err error
+		if r.cleanup, err = cleanup.PlanDeletion(a.ctx, s.tables(), victims); err != nil {
+			return nil, deletionNotApplied(err)
+		}
+	}
+	if !plan.NeedsSendTokens(&s.traits) {
+		return r, nil
+	}
+	r.token = s.receipts.Issue(now, len(r.heads))
+	for i, head := range r.heads {
+		head.joint.Receipt = plan.Receipt{Token: r.token.Token, Number: i}
+	}
+	if r.token.BeginsSeries {
+		r.cleanup.SweepTokens(s.tables(), plan.SeriesJoints)
+	}
+	if r.token.Forget != (plan.Tokens{}) {
+		const maxTokensOfSeries = 4 * plan.SeriesJoints
+		r.cleanup.RemoveTokens(s.tables(), r.token.Forget, maxTokensOfSeries)
+	}
+	return r, nil
+}
+
+func (r *jointRequest) statements() []engine.Statement {
+	if r == nil {
+		return nil
+	}
+	return r.cleanup.Statements
+}
+
+// end lets the request's tokens be deleted, unless they may still have to show an outcome.
+func (r *jointRequest) end() {
+	if r != nil && r.token.Token != "" && !r.isUnanswered {
+		r.s.receipts.Answered(r.token)
+	}
+}
+
+var errDuplicated = errors.New("an earlier copy of the request has reached the database")
+
+// sendJoints is [applier.send] for a plan that may have joint writes. It records each joint's attempt.
+func (a *applier) sendJoints(r *jointRequest, p *plan.Plan, first *Write, local *localSend) error {
+	if r == nil {
+		return a.send(p, first, local)
+	}
+	for _, head := range r.heads {
+		head.joint.attempts.begin(head.joint.Receipt)
+	}
+	err := a.send(p, first, local)
+	if p.RefusedAtReceipt(err) {
+		if stored, readErr := a.readReceipts([]string{r.token.Token}); readErr != nil || stored[r.token.Token] {
+			err = &engine.Error{Op: "exec", Outcome: engine.Unknown, Err: errDuplicated}
+		}
+	}
+	if err != nil && engine.OutcomeOf(err) != engine.NotApplied {
+		r.isUnanswered = true
+		return err
+	}
+	if err == nil {
+		r.cleanup.Read(p.ExtraResults)
+	}
+	for _, head := range r.heads {
+		head.joint.attempts.end(head.joint.Receipt, err == nil && head.encoded.Won)
+	}
+	return err
+}
+
+// splitOverlapping returns the writes of a batch that can share a transaction, and the others. A queue orders a joint
+// write by its head alone, so another write of the batch may have one of its other executions.
+func splitOverlapping(batch []*Write) (first, later []*Write) {
+	isCompound := func(w *Write) bool { return w.joint != nil && len(w.joint.expected) > 1 }
+	if len(batch) == 1 || !slices.ContainsFunc(batch, isCompound) {
+		return batch, nil
+	}
+	seen := make(map[string]bool, 2*len(batch))
+	later, first = partition(batch, func(w *Write) (overlaps bool) {
+		for part := range w.parts {
+			overlaps = overlaps || part.ID != "" && seen[part.ID]
+			seen[part.ID] = true
+		}
+		return overlaps
+	})
+	return first, later
+}
+
+// parts yields the commits and reads of a joint write, or else the write itself.
+func (w *Write) parts(yield func(*plan.Write) bool) {
+	if w.joint == nil {
+		yield(&w.encoded)
+		return
+	}
+	for _, part := range w.joint.expected {
+		if !yield(part) {
+			return
+		}
+	}
+}
+
+// hasChanged reports whether an execution's row is not as a commit or a read expects it.
+func hasChanged(expected *plan.Write, row versionRow) bool {
+	if expected.Base == 0 {
+		return row.version != NoVersion
+	}
+	return row.version != expected.Base || expected.BaseKnown && row.token != expected.BaseToken
+}
+
+// decideJoint reports a joint write for which no earlier request is open. The arguments are those of decideFromRows.
+func (a *applier) decideJoint(w *Write, reason error, rows versionRows, readErr error) {
+	lostSwap := reason == nil
+	head := verdictUnclear
+	if readErr == nil {
+		head = w.verdict(rows.get(w.encoded.ID))
+	}
+	// A copy of a write that has lost would lose too, so only an earlier copy could have won.
+	noCopyHasWon := w.joint.attempts.areAllKnown() || head == verdictOpen
+	isNotApplied := !w.encoded.Uncertain || head == verdictLost || lostSwap && noCopyHasWon
+	switch {
+	case head == verdictWon:
+		a.s.counters.recovered.Add(1)
+		a.reportApplied(w)
+	case !isNotApplied && readErr != nil:
+		a.reportUnknown(w, UnknownError{}, errors.Join(reason, readErr))
+	case !isNotApplied:
+		a.reportUnknownWithRow(w, rows.get(w.encoded.ID), reason)
+	case readErr != nil:
+		a.report(int(w.index), &engine.Error{Op: "commit", Outcome: engine.NotApplied, Err: errors.Join(reason, failure.Why(readErr))})
+	default:
+		a.report(int(w.index), a.whyNotApplied(w, reason, rows))
+	}
+}
+
+// whyNotApplied returns the error of a joint write. A conflict names the first execution that has changed.
+func (a *applier) whyNotApplied(w *Write, reason error, rows versionRows) error {
+	var conflict *ConflictError
+	consumes := false
+	for part := range w.parts {
+		row := rows.get(part.ID)
+		if err := row.check(part.ID); err != nil {
+			return err
+		}
+		consumes = consumes || part.Consumes()
+		if !hasChanged(part, row) {
+			continue
+		}
+		w.noteConflict(part, row.version)
+		if conflict == nil {
+			conflict = &ConflictError{ID: part.ID, Expected: part.Base, Found: row.version}
+		}
+	}
+	if conflict == nil && reason != nil {
+		return reason
+	}
+	if conflict == nil {
+		conflict = &ConflictError{ID: w.encoded.ID, Expected: w.encoded.Base, Found: rows.get(w.encoded.ID).version, gone: consumes}
+	}
+	a.s.counters.conflicts.Add(1)
+	return conflict
+}

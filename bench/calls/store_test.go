@@ -87,7 +87,8 @@ func actorCalls(m *meter) {
 
 func recordCalls(m *meter) {
 	type value struct{ V string }
-	ctx, set := m.Context(), actor.RecordsOf[value](m.openStore(), "d")
+	ctx, s := m.Context(), m.openStore()
+	set := actor.RecordsOf[value](s, "d")
 	change := func(v *value, _ *store.Commit) error {
 		v.V += "!"
 		return nil
@@ -98,6 +99,12 @@ func recordCalls(m *meter) {
 	})
 	m.row("actor.Records.Update", func(i int) error { return await(set.Update(ctx, id("x", i), change)) })
 	m.row("actor.Records.Upsert", func(i int) error { return await(set.Upsert(ctx, id("new", i), change)) })
+	m.row("actor.Store.Transact", func(i int) error {
+		return await(s.Transact(ctx, func(tx *actor.Tx) error {
+			return errors.Join(set.In(tx).Update(id("x", i), change), set.In(tx).Update(id("new", i), change))
+		}, id("x", i), id("new", i)))
+	})
+	m.row("actor.Records.Remove", func(i int) error { return await(set.Remove(ctx, id("new", i))) })
 	m.row("actor.Records.Load", func(i int) error { return into(&records[i])(set.Load(ctx, id("x", i)).Await(ctx)) })
 	m.sizedRow("actor.Records.List", func(i int) error { return await(set.List(ctx, ofID(id("x", i)))) })
 	m.row("actor.Records.All", func(i int) error { return first(set.All(ctx, ofID(id("x", i)))) })

@@ -55,7 +55,7 @@ func testChaos(t *testing.T, server rqlitetest.Option) {
 	// A run that did next to nothing proves nothing.
 	report.Require(100, "commits: acknowledged")
 	report.Require(50, "loads: acknowledged")
-	report.Require(1, "commits: conflict")
+	report.Require(1, "commits: conflict", "audits")
 	report.Require(10, "executions whose histories were checked")
 	t.Logf("\n%s", text)
 	if wrong := report.Violations(); len(wrong) > 0 {
@@ -115,6 +115,7 @@ func TestChaosCatchesSabotage(t *testing.T) {
 		{"side write doubled", `INSERT INTO spawns(parent_id,child_id,root_path,context) SELECT parent_id,child_id,root_path,context FROM spawns ORDER BY seq DESC LIMIT 1`, []string{doubled}},
 		{"side write lost", `DELETE FROM processed_events WHERE event_id IN (SELECT max(event_id) FROM processed_events)`, []string{sideWrong}},
 		{"state lost", `DELETE FROM executions`, []string{lost, notLinearizable, conflictWithOneself}},
+		{"half a transfer", `DELETE FROM executions WHERE definition_id='account' AND json_extract(data,'$.context.Balance')>0`, []string{torn}},
 		{"state taken back", `UPDATE executions SET commit_token='x'`, []string{conflictWithOneself, notLinearizable}},
 	} {
 		t.Run(sabotage.name, func(t *testing.T) {

@@ -10,6 +10,8 @@
 //   - the rows of the database, read with plain SQL, must be those of the
 //     acknowledged commits: each once, with exactly its side writes, each built
 //     on the one before, and nothing of any commit that was refused;
+//   - transactions that move money between accounts must be applied once or not at
+//     all, as their callers were told, and none may ever see a wrong total;
 //   - every future must have resolved within the store's time limit, and a
 //     caller that is alone with its execution must never see a conflict.
 //

@@ -35,6 +35,7 @@ type run struct {
 	journal *journal
 	report  *trouble.Report
 	gap     gap
+	ledger  ledger
 	procs   []*process
 
 	mu  sync.Mutex
@@ -91,6 +92,7 @@ func openProcess(ctx context.Context, cl cluster, cfg config, i int) (*process, 
 // came of it. The error says that the run itself could not be carried out.
 func execute(ctx context.Context, cl cluster, cfg config) (*trouble.Report, error) {
 	r := &run{cfg: cfg, report: new(trouble.Report), journal: &journal{unknown: make(map[int64]store.CommitRef)}}
+	r.ledger.results = make(map[string]error)
 	for range 4 {
 		r.hot = append(r.hot, r.journal.execution("hot"))
 	}
@@ -117,6 +119,9 @@ func (r *run) load(ctx context.Context, cl cluster) {
 	for i := range r.cfg.callers {
 		c := &caller{run: r, p: r.procs[i%r.cfg.processes], rng: r.cfg.Rand(i + 1000)}
 		all.Go(func() { c.act(ctx) })
+	}
+	for i := range tellersOfProcess * r.cfg.processes {
+		all.Go(func() { r.tell(ctx, r.procs[i%r.cfg.processes], r.cfg.Rand(i+100)) })
 	}
 	for i, p := range r.procs[r.cfg.processes:] {
 		c := &caller{run: r, p: p, rng: r.cfg.Rand(i + 500)}
@@ -175,6 +180,9 @@ func (r *run) judge(ctx context.Context, cl cluster) error {
 	if err != nil {
 		return err
 	}
+	if err := r.judgeTransfers(ctx, cl); err != nil {
+		return fmt.Errorf("read the transfers: %w", err)
+	}
 	facts := verify(r.journal, s, r.report)
 	for n, said := range resolved {
 		applied := facts.applied[n]
@@ -189,7 +197,7 @@ func (r *run) judge(ctx context.Context, cl cluster) error {
 			r.report.Violated(notLinearizable+": execution %s: %s", r.journal.ids[i], why)
 		}
 	}
-	r.report.Require(1, "commits: acknowledged", "loads: acknowledged", "sendings: acknowledged")
+	r.report.Require(1, "commits: acknowledged", "loads: acknowledged", "sendings: acknowledged", "transfers: acknowledged")
 	r.report.Count("executions whose histories were checked", len(histories))
 	r.report.Count("milliseconds without an acknowledged commit, at most", int(r.gap.longest.Milliseconds()))
 	return nil

@@ -62,7 +62,7 @@ func settled(ctx context.Context, cl cluster) (*snapshot, error) {
 // take reads all tables.
 func take(ctx context.Context, cl cluster) (*snapshot, error) {
 	s := &snapshot{executions: make(map[string]row), timers: make(map[timer]int64)}
-	err := each(ctx, cl, `SELECT id, version, json_extract(data,'$.context.n'), json_extract(data,'$.version') FROM executions ORDER BY id`, func(r []any) {
+	err := each(ctx, cl, `SELECT id, version, json_extract(data,'$.context.n'), json_extract(data,'$.version') FROM executions WHERE definition_id='chaos' ORDER BY id`, func(r []any) {
 		s.executions[fmt.Sprint(r[0])] = row{mark{integer(r[1]), integer(r[2])}, integer(r[3])}
 	})
 	if err != nil {

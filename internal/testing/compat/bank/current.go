@@ -1,0 +1,28 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"time"
+
+	"github.com/quorate/quorate/actor"
+	"github.com/quorate/quorate/store"
+)
+
+func init() {
+	transfer = func(s *actor.Store, from, to string) error {
+		add := func(amount int) func(*account, *store.Commit) error {
+			return func(a *account, _ *store.Commit) error {
+				a.Balance += amount
+				return nil
+			}
+		}
+		ctx := context.Background()
+		_, err := s.Transact(ctx, func(tx *actor.Tx) error {
+			in := actor.RecordsOf[account](s, "account").In(tx)
+			return errors.Join(in.Upsert(from, add(-7)), in.Upsert(to, add(7)))
+		}, from, to).Await(ctx)
+		time.Sleep(5 * time.Millisecond) // The other process should not spend the test waiting for its turn.
+		return err
+	}
+}

@@ -1,0 +1,23 @@
+package compat_test
+
+import (
+	"testing"
+
+	"github.com/quorate/quorate/internal/testing/compat"
+	"github.com/quorate/quorate/internal/testing/testkit"
+)
+
+// The newest release sees no half of a transaction, loses no update to one, and starts beside their receipts.
+func TestCompatNewestReleaseRunsBesideTransactions(t *testing.T) {
+	testkit.LongOnly(t)
+	newest, current := buildWithBoth(t, "bank")
+	compat.EachEngine(t, func(t *testing.T, name string) {
+		db := compat.NewDatabase(t, name)
+		old, upgraded := start(t, newest, db, "open"), start(t, current, db, "open")
+		upgraded.ask("transfer")
+		expect(t, "totals and audits", "[0] 100", old.ask("audit 100"))
+		old.kill()
+		expect(t, "after a restart", "[0] 120", start(t, newest, db, "open").ask("audit 20"))
+		expect(t, "transfers", "true", upgraded.ask("stop"))
+	})
+}

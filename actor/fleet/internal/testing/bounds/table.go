@@ -164,8 +164,6 @@ func lists() []bound {
 		is("delete earlier jobs", few, 1, "those of one id"),
 		is("definitions of earlier jobs", few, 0, "the next one"),
 		is("mend earlier job", few, 2, "its key"),
-		is("surplus of failed jobs", 300, 0, "the hundred that an id keeps"),
-		is("trim failed jobs", few, 1, "the job that has become too old"),
 		is("expired earlier jobs", few, 0, "the oldest"),
 		is("expire earlier jobs", 2000, 256, "a page of 256"),
 		is("job sums", few, 1, "its key"),

@@ -78,7 +78,7 @@ func OnCall[S, In, Out any](d *Definition[S], kind string, handle func(ctx conte
 //
 // [Fleet.Cancel] cancels the context of a running job. If the job's function still succeeds, the job ends as done.
 // Its successors are cancelled in either case: the jobs that it has enqueued at its own id, and those of the same
-// definition that it has enqueued with [EnqueueTo] under a generated id.
+// definition that it has enqueued with [EnqueueTo] under a generated id. A job that cancels itself is an exception: see Cancel.
 // A job that has already failed permanently still completes its [OnJobFailure] handler.
 //
 // # Changing the input type

@@ -5648,7 +5648,7 @@ FROM (
         WHERE p.quorate_list=k.y
           AND p.definition_id=ANY(ARRAY[d.x])
           AND prefix.few
-          AND p.quorate_moved>0
+          AND p.quorate_moved>?
           AND p.quorate_moved<?
           AND p.id COLLATE "C"<?
           AND p.id COLLATE "C">=?
@@ -5661,7 +5661,7 @@ FROM (
         WHERE p.quorate_list=k.y
           AND p.definition_id=d.x
           AND NOT prefix.few
-          AND p.quorate_moved>0
+          AND p.quorate_moved>?
           AND p.quorate_moved<?
           AND p.id COLLATE "C"<?
           AND p.id COLLATE "C">=?
@@ -5691,7 +5691,7 @@ FROM (
       FROM executions p CROSS JOIN generate_series(1,(SELECT 1)) no_sort
       WHERE p.quorate_list=k.y
         AND p.definition_id=d.x
-        AND p.quorate_moved>0
+        AND p.quorate_moved>?
         AND p.quorate_moved<?
         AND (p.quorate_moved<? OR p.commit_token<?)
       ORDER BY p.quorate_moved,p.id COLLATE "C"
@@ -5724,7 +5724,7 @@ FROM (
         WHERE p.quorate_list=k.y
           AND p.definition_id=ANY(ARRAY[d.x])
           AND prefix.few
-          AND p.quorate_moved>0
+          AND p.quorate_moved>?
           AND p.quorate_moved<?
           AND p.id COLLATE "C"<?
           AND p.id COLLATE "C">=?
@@ -5737,7 +5737,7 @@ FROM (
         WHERE p.quorate_list=k.y
           AND p.definition_id=d.x
           AND NOT prefix.few
-          AND p.quorate_moved>0
+          AND p.quorate_moved>?
           AND p.quorate_moved<?
           AND p.id COLLATE "C"<?
           AND p.id COLLATE "C">=?
@@ -5818,7 +5818,7 @@ FROM (
     CROSS JOIN LATERAL (
       SELECT p.id,p.quorate_moved
       FROM executions p CROSS JOIN generate_series(1,(SELECT 1)) no_sort
-      WHERE p.quorate_list=k.y AND p.definition_id=d.x AND p.quorate_moved>0 AND p.quorate_moved<?
+      WHERE p.quorate_list=k.y AND p.definition_id=d.x AND p.quorate_moved>? AND p.quorate_moved<?
       ORDER BY p.quorate_moved,p.id COLLATE "C"
       LIMIT ?
     ) e
@@ -8973,6 +8973,7 @@ FROM (
     AND (
       parked+0=1
         OR retry_at>0 AND attempts>0
+        OR due+0=2 AND error LIKE '%quorate:"new"%'
         OR (
           CASE
             WHEN strpos(quorate_inbox.error,'running since ')>0
@@ -8994,6 +8995,7 @@ FROM (
     AND (
       parked+0=1
         OR retry_at>0 AND attempts>0
+        OR due+0=2 AND error LIKE '%quorate:"new"%'
         OR (
           CASE
             WHEN strpos(quorate_inbox.error,'running since ')>0
@@ -12398,7 +12400,7 @@ FROM (
         WHERE p.quorate_list=k.y
           AND p.definition_id=ANY(ARRAY[d.x])
           AND prefix.few
-          AND p.quorate_moved>0
+          AND p.quorate_moved>?
           AND p.quorate_moved<?
           AND p.id COLLATE "C"<?
           AND p.id COLLATE "C">=?
@@ -12411,7 +12413,7 @@ FROM (
         WHERE p.quorate_list=k.y
           AND p.definition_id=d.x
           AND NOT prefix.few
-          AND p.quorate_moved>0
+          AND p.quorate_moved>?
           AND p.quorate_moved<?
           AND p.id COLLATE "C"<?
           AND p.id COLLATE "C">=?
@@ -12492,9 +12494,8 @@ FROM (
       FROM executions p CROSS JOIN generate_series(1,(SELECT 1)) no_sort
       WHERE p.quorate_list=k.y
         AND p.definition_id=d.x
-        AND p.quorate_moved>0
-        AND p.quorate_moved<?
-        AND (p.quorate_moved<? OR p.commit_token<?)
+        AND p.quorate_moved>?
+        AND (p.quorate_moved>=? OR p.commit_token BETWEEN ? AND ?)
       ORDER BY p.quorate_moved,p.id COLLATE "C"
       LIMIT ?
     ) e
@@ -12525,7 +12526,8 @@ FROM (
       WHERE p.quorate_list=k.y
         AND p.definition_id=d.x
         AND p.quorate_moved>?
-        AND (p.quorate_moved>=? OR p.commit_token BETWEEN ? AND ?)
+        AND p.quorate_moved<?
+        AND (p.quorate_moved<? OR p.commit_token<?)
       ORDER BY p.quorate_moved,p.id COLLATE "C"
       LIMIT ?
     ) e
@@ -12637,7 +12639,7 @@ FROM (
     CROSS JOIN LATERAL (
       SELECT p.id,p.quorate_moved
       FROM executions p CROSS JOIN generate_series(1,(SELECT 1)) no_sort
-      WHERE p.quorate_list=k.y AND p.definition_id=d.x AND p.quorate_moved>0 AND p.quorate_moved<?
+      WHERE p.quorate_list=k.y AND p.definition_id=d.x AND p.quorate_moved>? AND p.quorate_moved<?
       ORDER BY p.quorate_moved,p.id COLLATE "C"
       LIMIT ?
     ) e
@@ -12818,7 +12820,7 @@ FROM (
     CROSS JOIN LATERAL (
       SELECT p.id,p.quorate_moved
       FROM executions p CROSS JOIN generate_series(1,(SELECT 1)) no_sort
-      WHERE p.quorate_list=k.y AND p.definition_id=d.x AND p.quorate_moved>0 AND p.quorate_moved<?
+      WHERE p.quorate_list=k.y AND p.definition_id=d.x AND p.quorate_moved>? AND p.quorate_moved<?
       ORDER BY p.quorate_moved,p.id COLLATE "C"
       LIMIT ?
     ) e
@@ -13081,6 +13083,116 @@ WITH w(id) AS (VALUES (?))
 SELECT e.id AS id,e.version AS version,e.commit_token AS token,e.quorate_before AS before,e.quorate_created AS created,
   e.definition_id AS definition
 FROM w JOIN executions e ON e.id=ANY(ARRAY[w.id]);
+
+-- lose
+WITH w(id,mark,event) AS (SELECT unnest((SELECT ?)),unnest(?),unnest(?))
+INSERT INTO quorate_sent(token)
+SELECT w.mark
+FROM w
+WHERE (SELECT 1 FROM processed_events p WHERE p.execution_id=w.id AND p.event_id=w.event LIMIT 1)=1
+ON CONFLICT(token) DO NOTHING;
+
+-- lose
+WITH w(id,mark,event) AS (VALUES (?,?,?))
+INSERT INTO quorate_sent(token)
+SELECT w.mark
+FROM w
+WHERE (SELECT 1 FROM processed_events p WHERE p.execution_id=w.id AND p.event_id=w.event LIMIT 1)=1
+ON CONFLICT(token) DO NOTHING;
+
+-- lose
+WITH w(id,mark,path,at) AS (SELECT unnest((SELECT ?)),unnest(?),unnest(?),unnest(?))
+INSERT INTO quorate_sent(token)
+SELECT w.mark
+FROM w
+WHERE (SELECT 1 FROM timers t WHERE t.execution_id=w.id AND t.path=w.path AND t.fire_at+0=w.at LIMIT 1) IS NULL
+ON CONFLICT(token) DO NOTHING;
+
+-- lose
+WITH w(id,mark,path,at) AS (VALUES (?,?,?,?))
+INSERT INTO quorate_sent(token)
+SELECT w.mark
+FROM w
+WHERE (SELECT 1 FROM timers t WHERE t.execution_id=w.id AND t.path=w.path AND t.fire_at+0=w.at LIMIT 1) IS NULL
+ON CONFLICT(token) DO NOTHING;
+
+-- lose
+WITH w(id,mark,seq,fingerprint) AS (SELECT unnest((SELECT ?)),unnest(?),unnest(?),unnest(?))
+INSERT INTO quorate_sent(token)
+SELECT w.mark
+FROM w
+WHERE (SELECT i.execution_id=w.id AND strpos(i.event,w.fingerprint)>0 FROM quorate_inbox i WHERE i.seq=w.seq) IS NOT TRUE
+ON CONFLICT(token) DO NOTHING;
+
+-- lose
+WITH w(id,mark,seq,fingerprint) AS (VALUES (?,?,?,?))
+INSERT INTO quorate_sent(token)
+SELECT w.mark
+FROM w
+WHERE (SELECT i.execution_id=w.id AND strpos(i.event,w.fingerprint)>0 FROM quorate_inbox i WHERE i.seq=w.seq) IS NOT TRUE
+ON CONFLICT(token) DO NOTHING;
+
+-- lose
+WITH w(id,token,mark) AS (SELECT unnest((SELECT ?)),unnest(?),unnest(?))
+INSERT INTO quorate_sent(token)
+SELECT w.mark
+FROM w
+WHERE (
+  (
+    SELECT 1
+    FROM executions e
+    WHERE e.id=w.id AND e.commit_token=w.token AND e.quorate_tx=pg_current_xact_id() AND age(e.xmin)<=0
+    LIMIT 1
+  )=1
+) IS NOT TRUE
+ON CONFLICT(token) DO NOTHING;
+
+-- lose
+WITH w(id,token,mark) AS (SELECT unnest((SELECT ?)),unnest(?),unnest(?))
+INSERT INTO quorate_sent(token)
+SELECT w.mark
+FROM w
+WHERE (true) IS NOT TRUE
+ON CONFLICT(token) DO NOTHING;
+
+-- lose
+WITH w(id,token,mark) AS (VALUES (?,?,?))
+INSERT INTO quorate_sent(token)
+SELECT w.mark
+FROM w
+WHERE (
+  (
+    SELECT 1
+    FROM executions e
+    WHERE e.id=w.id AND e.commit_token=w.token AND e.quorate_tx=pg_current_xact_id() AND age(e.xmin)<=0
+    LIMIT 1
+  )=1
+) IS NOT TRUE
+ON CONFLICT(token) DO NOTHING;
+
+-- lose
+WITH w(id,token,mark) AS (VALUES (?,?,?))
+INSERT INTO quorate_sent(token)
+SELECT w.mark
+FROM w
+WHERE (true) IS NOT TRUE
+ON CONFLICT(token) DO NOTHING;
+
+-- lose
+WITH w(mark,id,at) AS (SELECT unnest((SELECT ?)),unnest(?),unnest(?))
+INSERT INTO quorate_sent(token)
+SELECT w.mark
+FROM w
+WHERE (SELECT 1 FROM executions e WHERE e.id=w.id AND w.at IN (e.version||':'||e.commit_token,e.version::text) LIMIT 1) IS NULL
+ON CONFLICT(token) DO NOTHING;
+
+-- lose
+WITH w(mark,id,at) AS (VALUES (?,?,?))
+INSERT INTO quorate_sent(token)
+SELECT w.mark
+FROM w
+WHERE (SELECT 1 FROM executions e WHERE e.id=w.id AND w.at IN (e.version||':'||e.commit_token,e.version::text) LIMIT 1) IS NULL
+ON CONFLICT(token) DO NOTHING;
 
 -- make due
 WITH moved AS (
@@ -14055,6 +14167,9 @@ FROM (
 WHERE p.earlier<4194304
 ORDER BY p.place;
 
+-- read receipt
+SELECT token AS token FROM quorate_sent WHERE token>=?1 AND token<?2;
+
 -- read stream
 WITH w(n,id,place,span) AS (VALUES (?,?,?,?))
 SELECT w.n AS n,s.place AS place,s.token AS token,s.next_place AS next_place,CASE WHEN s.place>w.place THEN s.entry END AS entry
@@ -14080,6 +14195,9 @@ SELECT idx AS idx,entry AS entry FROM trace WHERE execution_id=? ORDER BY idx;
 UPDATE quorate_inbox
 SET slot=CASE WHEN arrived=0 THEN ? ELSE slot END,due=was_due
 WHERE seq=? AND execution_id||''=? AND due+0=2 AND parked+0=0 AND crashes=0 AND attempts=?;
+
+-- receipt of request
+INSERT INTO quorate_sent(token) VALUES (?);
 
 -- received events
 WITH w(id) AS (VALUES (?))
@@ -14198,6 +14316,32 @@ WHERE executions.id=ANY(ARRAY[w.id])
         )
       )
   )
+RETURNING executions.id;
+
+-- relist
+WITH w(id,at,token,summary,data,definition,list,moved,stored,mark) AS (
+  SELECT unnest((SELECT ?)),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?)
+)
+UPDATE executions
+SET version=w.stored,quorate_before=executions.commit_token,commit_token=w.token,quorate_listed=w.stored,
+  quorate_summary=w.summary,data=w.data,definition_id=w.definition,quorate_list=w.list,quorate_moved=w.moved,
+  quorate_tx=pg_current_xact_id()
+FROM w
+WHERE executions.id=ANY(ARRAY[w.id])
+  AND (w.at=executions.version||':'||executions.commit_token OR w.at=executions.version::text)
+  AND (SELECT 1 FROM quorate_sent s WHERE s.token=w.mark LIMIT 1) IS NULL
+RETURNING executions.id;
+
+-- relist
+WITH w(id,at,token,summary,data,definition,list,moved,stored,mark) AS (VALUES (?,?,?,?,?,?,?,?,?,?))
+UPDATE executions
+SET version=w.stored,quorate_before=executions.commit_token,commit_token=w.token,quorate_listed=w.stored,
+  quorate_summary=w.summary,data=w.data,definition_id=w.definition,quorate_list=w.list,quorate_moved=w.moved,
+  quorate_tx=pg_current_xact_id()
+FROM w
+WHERE executions.id=ANY(ARRAY[w.id])
+  AND (w.at=executions.version||':'||executions.commit_token OR w.at=executions.version::text)
+  AND (SELECT 1 FROM quorate_sent s WHERE s.token=w.mark LIMIT 1) IS NULL
 RETURNING executions.id;
 
 -- relist
@@ -15658,13 +15802,6 @@ WHERE seq=ANY(
 -- store timers
 SELECT execution_id AS id,path AS path,fire_at AS fire_at FROM timers WHERE execution_id=? ORDER BY execution_id,path LIMIT ?;
 
--- surplus of failed jobs
-SELECT place AS place,finished AS finished
-FROM quorate_history
-WHERE execution_id=?1 AND ending='failed'
-ORDER BY place DESC
-LIMIT 1 OFFSET ?2;
-
 -- surroundings
 SELECT 'sender' AS kind,g.role AS name
 FROM (
@@ -15848,11 +15985,6 @@ ORDER BY name
 LIMIT ?3;
 
 -- sweep
-SELECT nextval(q) AS n
-FROM CAST(pg_get_serial_sequence('quorate_inbox','seq') AS regclass) q
-WHERE CASE WHEN has_sequence_privilege(q,'USAGE') THEN pg_sequence_last_value(q) IS NULL END;
-
--- sweep
 SELECT space,key,expires FROM quorate_cache WHERE until<=?1 ORDER BY until LIMIT ?2;
 
 -- sweep
@@ -16027,9 +16159,6 @@ WITH w(id,token,keep) AS (VALUES (?,?,?))
 DELETE
 FROM trace t USING w
 WHERE t.execution_id=ANY(ARRAY[w.id]) AND t.idx<=(SELECT max(m.idx) FROM trace m WHERE m.execution_id=w.id)-w.keep AND true;
-
--- trim failed jobs
-DELETE FROM quorate_history WHERE execution_id=?1 AND ending='failed' AND place<=?2 AND finished<=?3;
 
 -- trim history
 WITH w(id,token,places) AS (SELECT unnest((SELECT ?)),unnest(?),unnest(?))
@@ -16210,6 +16339,68 @@ WHERE ctid=ANY(
 -- turn
 SELECT pg_advisory_xact_lock(1366650738,'executions'::regclass::oid::int)::text;
 
+-- uncreate
+WITH w(id) AS (SELECT unnest((SELECT ?))) DELETE FROM executions USING w WHERE executions.id=ANY(ARRAY[w.id]);
+
+-- uncreate
+WITH w(id) AS (VALUES (?)) DELETE FROM executions USING w WHERE executions.id=ANY(ARRAY[w.id]);
+
+-- uncreate
+WITH w(id,token) AS (SELECT unnest((SELECT ?)),unnest(?))
+UPDATE executions
+SET id=w.token,commit_token='-'
+FROM w
+WHERE executions.id=ANY(ARRAY[w.id]) AND executions.commit_token=w.token;
+
+-- uncreate
+WITH w(id,token) AS (VALUES (?,?))
+UPDATE executions
+SET id=w.token,commit_token='-'
+FROM w
+WHERE executions.id=ANY(ARRAY[w.id]) AND executions.commit_token=w.token;
+
+-- uncreate
+WITH w(id,token,mark) AS (SELECT unnest((SELECT ?)),unnest(?),unnest(?))
+DELETE
+FROM executions USING w
+WHERE executions.id=ANY(ARRAY[w.id])
+  AND (SELECT 1 FROM quorate_sent s WHERE s.token=w.mark LIMIT 1)=1
+  AND (
+    SELECT 1
+    FROM executions e
+    WHERE e.id=w.id AND e.commit_token=w.token AND e.quorate_tx=pg_current_xact_id() AND age(e.xmin)<=0
+    LIMIT 1
+  )=1
+RETURNING executions.id;
+
+-- uncreate
+WITH w(id,token,mark) AS (SELECT unnest((SELECT ?)),unnest(?),unnest(?))
+DELETE
+FROM executions USING w
+WHERE executions.id=ANY(ARRAY[w.id]) AND (SELECT 1 FROM quorate_sent s WHERE s.token=w.mark LIMIT 1)=1 AND true
+RETURNING executions.id;
+
+-- uncreate
+WITH w(id,token,mark) AS (VALUES (?,?,?))
+DELETE
+FROM executions USING w
+WHERE executions.id=ANY(ARRAY[w.id])
+  AND (SELECT 1 FROM quorate_sent s WHERE s.token=w.mark LIMIT 1)=1
+  AND (
+    SELECT 1
+    FROM executions e
+    WHERE e.id=w.id AND e.commit_token=w.token AND e.quorate_tx=pg_current_xact_id() AND age(e.xmin)<=0
+    LIMIT 1
+  )=1
+RETURNING executions.id;
+
+-- uncreate
+WITH w(id,token,mark) AS (VALUES (?,?,?))
+DELETE
+FROM executions USING w
+WHERE executions.id=ANY(ARRAY[w.id]) AND (SELECT 1 FROM quorate_sent s WHERE s.token=w.mark LIMIT 1)=1 AND true
+RETURNING executions.id;
+
 -- undeleted
 WITH w(a,b) AS (VALUES (?,?))
 INSERT INTO quorate_sent(token)
@@ -16318,6 +16509,9 @@ GROUP BY 1;
 
 -- view of jobs
 SELECT state AS state FROM quorate_job_history WHERE id='other/done/7';
+
+-- void request
+INSERT INTO quorate_sent(token) VALUES (?) ON CONFLICT(token) DO NOTHING;
 
 -- waiting calls
 WITH w(definition,id,call_id) AS (VALUES (?,?,?))

@@ -2539,6 +2539,20 @@ SELECT NULL
 FROM w
 WHERE NOT NOT EXISTS(SELECT 1 FROM quorate_lost l WHERE l.id=w.id);
 
+-- check
+WITH w(id,at) AS (VALUES (?,?))
+INSERT INTO quorate_lost(id)
+SELECT NULL
+FROM w
+WHERE CASE
+  WHEN w.at=0 THEN EXISTS(SELECT 1 FROM executions WHERE id=w.id)
+  ELSE NOT EXISTS(
+    SELECT 1
+    FROM executions
+    WHERE executions.id=w.id AND (w.at=executions.version||':'||executions.commit_token OR w.at=executions.version)
+  )
+END;
+
 -- check (sqlite)
 SELECT count(*) AS n FROM executions WHERE NOT json_valid(data);
 
@@ -3412,7 +3426,7 @@ FROM (
     FROM executions p
     WHERE p.definition_id=d.x
       AND p.quorate_list=k.y
-      AND p.quorate_moved>0
+      AND p.quorate_moved>?
       AND p.quorate_moved<?
       AND (p.quorate_moved<? OR p.commit_token<?)
       AND p.id<x''
@@ -3438,7 +3452,7 @@ FROM (
   WHERE e.id IN (
     SELECT p.id
     FROM executions p
-    WHERE p.definition_id=d.x AND p.quorate_list=k.y AND p.quorate_moved>0 AND p.quorate_moved<? AND p.id<? AND p.id>=?
+    WHERE p.definition_id=d.x AND p.quorate_list=k.y AND p.quorate_moved>? AND p.quorate_moved<? AND p.id<? AND p.id>=?
     ORDER BY p.quorate_moved,p.id
     LIMIT ?
   )
@@ -3474,7 +3488,7 @@ FROM (
   WHERE e.id IN (
     SELECT p.id
     FROM executions p
-    WHERE p.definition_id=d.x AND p.quorate_list=k.y AND p.quorate_moved>0 AND p.quorate_moved<? AND p.id<? AND p.id>=?
+    WHERE p.definition_id=d.x AND p.quorate_list=k.y AND p.quorate_moved>? AND p.quorate_moved<? AND p.id<? AND p.id>=?
     ORDER BY p.quorate_moved,p.id
     LIMIT ?
   )
@@ -3490,7 +3504,7 @@ FROM (
   WHERE e.id IN (
     SELECT p.id
     FROM executions p
-    WHERE p.definition_id=d.x AND p.quorate_list=k.y AND p.quorate_moved>0 AND p.quorate_moved<? AND p.id<x''
+    WHERE p.definition_id=d.x AND p.quorate_list=k.y AND p.quorate_moved>? AND p.quorate_moved<? AND p.id<x''
     ORDER BY p.quorate_moved,p.id
     LIMIT ?
   )
@@ -6756,6 +6770,7 @@ FROM (
     AND (
       parked+0=1
         OR retry_at>0 AND attempts>0
+        OR due+0=2 AND error LIKE '%quorate:"new"%'
         OR (
           CASE
             WHEN instr(quorate_inbox.error,'running since ')>0
@@ -6783,6 +6798,7 @@ FROM (
     AND (
       parked+0=1
         OR retry_at>0 AND attempts>0
+        OR due+0=2 AND error LIKE '%quorate:"new"%'
         OR (
           CASE
             WHEN instr(quorate_inbox.error,'running since ')>0
@@ -10244,7 +10260,7 @@ SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorat
 FROM (
   SELECT e.id AS id
   FROM quorate_labels l CROSS JOIN executions e
-  WHERE e.id=l.execution_id AND l.name=? AND l.value=? AND l.execution_id<x'' AND l.execution_id>?
+  WHERE e.id=l.execution_id AND l.name=? AND l.value=? AND l.execution_id>? AND l.execution_id<x''
   ORDER BY l.execution_id
   LIMIT ?
 ) q
@@ -10285,9 +10301,8 @@ FROM (
     FROM executions p
     WHERE p.definition_id=d.x
       AND p.quorate_list=k.y
-      AND p.quorate_moved>0
-      AND p.quorate_moved<?
-      AND (p.quorate_moved<? OR p.commit_token<?)
+      AND p.quorate_moved>?
+      AND (p.quorate_moved>=? OR p.commit_token BETWEEN ? AND ?)
       AND p.id<x''
     ORDER BY p.quorate_moved,p.id
     LIMIT ?
@@ -10319,7 +10334,8 @@ FROM (
     WHERE p.definition_id=d.x
       AND p.quorate_list=k.y
       AND p.quorate_moved>?
-      AND (p.quorate_moved>=? OR p.commit_token BETWEEN ? AND ?)
+      AND p.quorate_moved<?
+      AND (p.quorate_moved<? OR p.commit_token<?)
       AND p.id<x''
     ORDER BY p.quorate_moved,p.id
     LIMIT ?
@@ -10404,7 +10420,7 @@ FROM (
   WHERE e.id IN (
     SELECT p.id
     FROM executions p
-    WHERE p.definition_id=d.x AND p.quorate_list=k.y AND p.quorate_moved>0 AND p.quorate_moved<? AND p.id<? AND p.id>=?
+    WHERE p.definition_id=d.x AND p.quorate_list=k.y AND p.quorate_moved>? AND p.quorate_moved<? AND p.id<? AND p.id>=?
     ORDER BY p.quorate_moved,p.id
     LIMIT ?
   )
@@ -10432,7 +10448,7 @@ FROM (
   WHERE e.id IN (
     SELECT p.id
     FROM executions p
-    WHERE p.definition_id=d.x AND p.quorate_list=k.y AND p.quorate_moved>0 AND p.quorate_moved<? AND p.id<x''
+    WHERE p.definition_id=d.x AND p.quorate_list=k.y AND p.quorate_moved>? AND p.quorate_moved<? AND p.id<x''
     ORDER BY p.quorate_moved,p.id
     LIMIT ?
   )
@@ -10458,7 +10474,7 @@ FROM (
   SELECT e.id AS id
   FROM d CROSS JOIN k CROSS JOIN executions e
   WHERE e.id IN (
-    SELECT p.id FROM executions p WHERE p.definition_id=d.x AND p.quorate_list=k.y AND p.id<x'' AND p.id>? ORDER BY p.id LIMIT ?
+    SELECT p.id FROM executions p WHERE p.definition_id=d.x AND p.quorate_list=k.y AND p.id<x'' ORDER BY p.id LIMIT ?
   )
   ORDER BY e.id
   LIMIT ?
@@ -10482,7 +10498,7 @@ FROM (
   SELECT e.id AS id
   FROM d CROSS JOIN k CROSS JOIN executions e
   WHERE e.id IN (
-    SELECT p.id FROM executions p WHERE p.definition_id=d.x AND p.quorate_list=k.y AND p.id<x'' ORDER BY p.id LIMIT ?
+    SELECT p.id FROM executions p WHERE p.definition_id=d.x AND p.quorate_list=k.y AND p.id>? AND p.id<x'' ORDER BY p.id LIMIT ?
   )
   ORDER BY e.id
   LIMIT ?
@@ -10622,7 +10638,7 @@ FROM (
   WHERE e.id IN (
     SELECT p.id
     FROM executions p
-    WHERE p.definition_id=d.x AND p.quorate_list=k.y AND p.quorate_moved>0 AND p.quorate_moved<? AND p.id<x''
+    WHERE p.definition_id=d.x AND p.quorate_list=k.y AND p.quorate_moved>? AND p.quorate_moved<? AND p.id<x''
     ORDER BY p.quorate_moved,p.id
     LIMIT ?
   )
@@ -10641,7 +10657,7 @@ FROM (
   SELECT e.id AS id
   FROM d CROSS JOIN k CROSS JOIN executions e
   WHERE e.id IN (
-    SELECT p.id FROM executions p WHERE p.definition_id=d.x AND p.quorate_list=k.y AND p.id<x'' AND p.id>? ORDER BY p.id LIMIT ?
+    SELECT p.id FROM executions p WHERE p.definition_id=d.x AND p.quorate_list=k.y AND p.id<x'' ORDER BY p.id LIMIT ?
   )
   ORDER BY e.id
   LIMIT ?
@@ -10658,7 +10674,7 @@ FROM (
   SELECT e.id AS id
   FROM d CROSS JOIN k CROSS JOIN executions e
   WHERE e.id IN (
-    SELECT p.id FROM executions p WHERE p.definition_id=d.x AND p.quorate_list=k.y AND p.id<x'' ORDER BY p.id LIMIT ?
+    SELECT p.id FROM executions p WHERE p.definition_id=d.x AND p.quorate_list=k.y AND p.id>? AND p.id<x'' ORDER BY p.id LIMIT ?
   )
   ORDER BY e.id
   LIMIT ?
@@ -11881,6 +11897,9 @@ FROM (
 WHERE p.earlier<4194304
 ORDER BY p.place;
 
+-- read receipt (rqlite)
+SELECT token AS token FROM quorate_sent WHERE token>=?1 AND token<?2;
+
 -- read stream
 WITH w(n,id,place,span) AS (VALUES (?,?,?,?))
 SELECT w.n AS n,s.place AS place,s.token AS token,s.next_place AS next_place,CASE WHEN s.place>w.place THEN s.entry END AS entry
@@ -11907,6 +11926,9 @@ SELECT idx AS idx,entry AS entry FROM trace WHERE execution_id=? ORDER BY idx;
 UPDATE quorate_inbox
 SET slot=CASE WHEN arrived=0 THEN ? ELSE slot END,due=was_due
 WHERE seq=? AND execution_id||''=? AND due+0=2 AND parked+0=0 AND crashes=0 AND attempts=?;
+
+-- receipt of request (rqlite)
+INSERT INTO quorate_sent(token) VALUES (?);
 
 -- received events
 WITH w(id) AS (VALUES (?))
@@ -12906,13 +12928,6 @@ WHERE seq IN (SELECT i.seq FROM w CROSS JOIN quorate_inbox i ON i.execution_id=w
 -- store timers
 SELECT execution_id AS id,path AS path,fire_at AS fire_at FROM timers WHERE execution_id=? ORDER BY execution_id,path LIMIT ?;
 
--- surplus of failed jobs
-SELECT place AS place,finished AS finished
-FROM quorate_history
-WHERE execution_id=?1 AND ending='failed'
-ORDER BY place DESC
-LIMIT 1 OFFSET ?2;
-
 -- sweep
 DELETE
 FROM quorate_limits
@@ -13017,9 +13032,6 @@ WHERE (execution_id,idx) IN (
   FROM w CROSS JOIN trace t
   WHERE t.execution_id=w.id AND t.idx<=(SELECT max(m.idx) FROM trace m WHERE m.execution_id=w.id)-w.keep
 );
-
--- trim failed jobs
-DELETE FROM quorate_history WHERE execution_id=?1 AND ending='failed' AND place<=?2 AND finished<=?3;
 
 -- trim history
 DELETE
@@ -13179,6 +13191,9 @@ GROUP BY 1;
 
 -- view of jobs
 SELECT state AS state FROM quorate_job_history WHERE id='other/done/7';
+
+-- void request (rqlite)
+INSERT INTO quorate_sent(token) VALUES (?) ON CONFLICT(token) DO NOTHING;
 
 -- waiting calls
 WITH w(definition,id,call_id) AS (VALUES (?,?,?))

@@ -3,7 +3,6 @@ package jobstest
 import (
 	"context"
 	"errors"
-	"log/slog"
 	"strings"
 	"testing"
 	"time"
@@ -13,15 +12,9 @@ import (
 	"github.com/quorate/quorate/actor/fleet/flow"
 	"github.com/quorate/quorate/actor/fleet/internal/tables"
 	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
-	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
-
-func openWithLog(t *testing.T, eng engine.Engine) (*fleet.Fleet, *testkit.Buffer) {
-	log := new(testkit.Buffer)
-	return open(t, eng, fleet.WithLogger(slog.New(slog.NewTextHandler(log, nil)))), log
-}
 
 func TestAnAmbiguousRateIsRefused(t *testing.T) {
 	for _, c := range []struct {

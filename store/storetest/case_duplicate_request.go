@@ -144,7 +144,11 @@ var duplicateRequestCases = []storeCase{
 		}
 		for _, commit := range []func(x *store.Execution) *store.Commit{
 			func(x *store.Execution) *store.Commit { return &store.Commit{Execution: x} },
-			func(x *store.Execution) *store.Commit { return full(x, fmt.Sprint(x.ID, x.Version)) },
+			func(x *store.Execution) *store.Commit {
+				c := full(x, x.ID)
+				c.ProcessedEvent = store.NewID()
+				return c
+			},
 		} {
 			x, y := execution(store.NewID()), execution(store.NewID())
 			e.tap.play(repeated(x.ID), repeated(x.ID), repeated(x.ID, y.ID))

@@ -95,7 +95,7 @@ var featureFaults = []fault{
 	{"a child's permanent error does not reach its parent", "executor/handlers/given_up_jobs.go", "&& record.StartsChild(e)", "&& false"},
 	{"a parent cancels others at its child's id", "rules/lifecycle/cancel.go", "case !record.Cancels(&c.Request.Event, c.Parent.Value):", "case false:"},
 	{"a replay writes and publishes again", "../flow/effect.go", "o.State == runlog.Done || ", ""},
-	{"what a run shows is not stored", "../flow/show.go", "return m.turn.Journal.Show(value)", "_ = value; return nil"},
+	{"what a run shows is not stored", "../flow/show.go", "return m.turn.Journal.Show(turn.Input{JSON: value, Shape: record.ShapeOf(*r.shown)})", "_, _ = value, record.ShapeOf(*r.shown); return nil"},
 	{"a question that is too late is too early", "../flow/answer.go", "m.log.named[runlog.Name(runlog.Answer, question, 1)] != nil", "false"},
 	{"what code sends carries no values", "effects/step.go", "record.SetValues(&e, record.ValuesOf(&s.Event))", ""},
 	{"the attempts in a stream look alike", "executor/invoke/emit.go", "s.value = stream.NewToken()", `s.value = "same"`},
@@ -103,7 +103,7 @@ var featureFaults = []fault{
 	{"a unique job leaves its last duplicate", "executor/handlers/unique.go", "s.Commit.Take(duplicate)", ""},
 	{"a run that continues is not woken", "../flow/continue.go", "Wake: time.Now().UnixMicro()", "Wake: 0 * time.Now().UnixMicro()"},
 	{"an erasure leaves children", "erasure/children.go", "v.whole, v.listed = true, true", "_ = v"},
-	{"Check takes Show for a fault", "../flow/check.go", "Show(json.RawMessage) error { return nil }", "Show(json.RawMessage) error { return errNoWorkflow }"},
+	{"Check takes Show for a fault", "../flow/check.go", "Show(turn.Input) error     { return nil }", "Show(turn.Input) error { return errNoWorkflow }"},
 }
 
 // crowdFaults show only where workers are scarce, or events come from another process. Package model has to find them too.

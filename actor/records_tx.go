@@ -27,7 +27,8 @@ func (in TxRecords[T]) Load(id string) (Record[T], error) {
 }
 
 // Update is like [Records.Update], but calls fn at once. If fn returns an error, Update returns it, and leaves the record
-// as it was. [store.ErrSkip] does the same without an error, but the transaction still handles the timers in the commit's Fires.
+// as it was. [store.ErrSkip] does the same without an error, but the transaction still handles the commit's
+// ProcessedEvent and Fires, since its other changes may depend on them.
 //
 // fn may use the transaction for other records. If it changes its own record that way, the transaction fails with
 // [store.ErrInvalid].
@@ -89,8 +90,9 @@ func (rs *recordSet) changeIn(tx *Tx, id string, creates bool, value any, fn fun
 		}
 		err := rs.change(id, c, value, nil, func() error { return fn(c) })
 		isSkipped = errors.Is(err, store.ErrSkip)
-		if isSkipped && len(c.Fires) > 0 && unchanged.Version > 0 {
-			*c = store.Commit{Execution: &unchanged, Fires: c.Fires}
+		handlesInput := len(c.Fires) > 0 || c.ProcessedEvent != ""
+		if isSkipped && handlesInput && unchanged.Version > 0 {
+			*c = store.Commit{Execution: &unchanged, Fires: c.Fires, ProcessedEvent: c.ProcessedEvent}
 			isSkipped = false
 			return nil
 		}

@@ -24,9 +24,12 @@ const maxTransactionIDs = 100
 //
 // An error of fn discards all changes, and fails the future. [store.ErrSkip] discards them without an error. If a change
 // sets a [store.Commit.ProcessedEvent] that its record has already processed, the transaction fails with [store.ErrGone].
+// Several changes of one transaction may set the same event.
 //
-// A transaction can ask for 100 ids over all its runs, and its changes together must fit [store.Limits.MaxCommit].
-// Beyond that it fails with [store.ErrTooLarge]. It cannot list records, and reads that bypass tx are not checked.
+// A transaction can ask for 100 ids, and its changes together must fit [store.Limits.MaxCommit]. Beyond that it fails
+// with [store.ErrTooLarge]. It cannot list records, and reads that bypass tx are not checked. If its ids depend on a record
+// that others keep changing, such as a counter, each change costs it another load. A transaction over many records can
+// also keep losing to other processes that change a few of them at a time, until its time limit passes.
 //
 // Transactions that share a record run one at a time, and those that are queued together are stored in one commit. A
 // transaction follows the writes that this store has already accepted for its records. Later transactions follow it only
@@ -70,12 +73,24 @@ type Tx struct {
 
 	missing []string // the ids that it has asked for, and that are not loaded
 	err     error    // fails the transaction, whatever its function returns
+
+	// Most runs change one record, and need no further allocation for that.
+	firstView   view
+	viewsRoom   [1]*view
+	changesRoom [1]change
+}
+
+func newTx(o *owner, u *update) *Tx {
+	tx := &Tx{owner: o, u: u}
+	tx.views, tx.changes = tx.viewsRoom[:0], tx.changesRoom[:0]
+	return tx
 }
 
 // view is a record as a run sees it.
 type view struct {
 	record *record
-	state  *store.Execution // nil if it does not exist
+	found  *store.Execution // when the run first read it; nil if it did not exist
+	state  *store.Execution // with the run's changes
 
 	isChanging, isRemoved, hasTrace bool
 }
@@ -111,10 +126,15 @@ func (tx *Tx) read(id string) (*view, error) {
 	if r.err != nil {
 		return nil, tx.fail(r.err)
 	}
-	v := &view{record: r, state: r.stored}
-	if p, isRead := o.group.pending[r]; isRead {
-		v.state = p.state
+	v := &tx.firstView
+	if len(tx.views) > 0 {
+		v = new(view)
 	}
+	v.record, v.found = r, r.stored
+	if p, isRead := o.group.pending[r]; isRead {
+		v.found = p.state
+	}
+	v.state = v.found
 	tx.views = append(tx.views, v)
 	return v, nil
 }
@@ -127,11 +147,47 @@ func (tx *Tx) askFor(id string) error {
 	if slices.Contains(tx.missing, id) {
 		return errNotLoaded
 	}
-	if len(tx.u.ids)+len(tx.missing) >= maxTransactionIDs {
+	hasRoom := len(tx.u.ids)+len(tx.missing) < maxTransactionIDs
+	canMakeRoom := len(tx.views)+len(tx.missing) < maxTransactionIDs && tx.hasSeenChanges()
+	if !hasRoom && !canMakeRoom {
 		return tx.fail(tooManyIDs())
 	}
 	tx.missing = append(tx.missing, id)
 	return errNotLoaded
+}
+
+// hasSeenChanges reports whether a record has changed since the previous run read it. That explains why this run asks for
+// other ids.
+func (tx *Tx) hasSeenChanges() bool {
+	for _, before := range tx.u.lastRead {
+		for _, v := range tx.views {
+			if v.record.id == before.record.id && versionOf(v.found) != versionOf(before.found) {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+func versionOf(e *store.Execution) int64 {
+	if e == nil {
+		return 0
+	}
+	return e.Version
+}
+
+// nextIDs returns the ids to load for the next run. Those that this run has not asked for stay as long as there is room,
+// because a function may ask in another order each time.
+func (tx *Tx) nextIDs() []string {
+	tx.u.lastRead = tx.views
+	if len(tx.u.ids)+len(tx.missing) <= maxTransactionIDs {
+		return slices.Concat(tx.u.ids, tx.missing)
+	}
+	ids := tx.missing
+	for _, v := range tx.views {
+		ids = append(ids, v.record.id)
+	}
+	return ids[:min(len(ids), maxTransactionIDs)]
 }
 
 // fail makes the transaction fail with err, even if its function ignores that.
@@ -167,9 +223,9 @@ func (tx *Tx) change(id string, creates bool, fn func(*store.Commit) error) erro
 	if err != nil {
 		return err
 	}
-	c, version := &store.Commit{}, int64(0)
+	c := &store.Commit{}
 	if v.state != nil {
-		c.Execution, version = v.state.Clone(), v.state.Version
+		c.Execution = v.state.Clone()
 	}
 	err = v.call(fn, c)
 	if errors.Is(err, store.ErrSkip) {
@@ -190,7 +246,7 @@ func (tx *Tx) change(id string, creates bool, fn func(*store.Commit) error) erro
 	if err != nil {
 		return err
 	}
-	if c.Execution.ID != id || c.Execution.Version != version {
+	if c.Execution.ID != id || c.Execution.Version != versionOf(v.state) {
 		return &store.InvalidError{Field: "Execution", Reason: "must keep its ID and Version in the function passed to Update"}
 	}
 	if e.name != "" {

@@ -60,6 +60,9 @@ func TestTransactOnEachEngine(t *testing.T) {
 		"transaction after save":  (*recordsCase).transactionsFollowUnawaitedSaves,
 		"panic in a transaction":  (*recordsCase).aPanicFailsOnlyItsTransaction,
 		"timer that is gone":      (*recordsCase).aMissingTimerFailsOnlyItsTransaction,
+		"skipped repeat":          (*recordsCase).aSkippedChangeHandlesItsEvent,
+		"ids from a counter":      (*recordsCase).idsMayDependOnACounter,
+		"brief existence":         (*recordsCase).aBrieflyPresentRecordIsAConflict,
 		"unreadable other record": (*recordsCase).invalidDataFailsOnlyItsTransaction,
 	})
 }

@@ -85,6 +85,7 @@ type update struct {
 	// These are written only while the update is not queued.
 	ids      []string // the executions to load before fn runs
 	conflict error    // the latest conflict
+	lastRead []*view  // of the latest run that has asked for further executions
 
 	// guarded by updater.mu
 	owner         *owner

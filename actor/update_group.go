@@ -71,11 +71,11 @@ func (o *owner) buildGroup() {
 			o.requeue([]*update{u})
 			return
 		}
-		tx := &Tx{owner: o, u: u}
+		tx := newTx(o, u)
 		err := tx.run()
 		switch {
 		case len(tx.missing) > 0:
-			o.updater.readmit(u, tx.missing)
+			o.updater.readmit(u, tx.nextIDs())
 		case err == nil && !g.admits(tx):
 			o.requeue([]*update{u})
 			return
@@ -94,7 +94,12 @@ func (g *group) admits(tx *Tx) bool {
 	for _, c := range tx.changes {
 		earlier := g.pending[c.record]
 		// The group may have changed that timer or event. Only a separate commit can tell whether it still exists.
-		if earlier.isRemoved || c.consumes && earlier.touchesInputs || c.needsOwnTransaction && g.hasSessionSQL {
+		if earlier.isRemoved || c.consumes && earlier.touchesInputs {
+			return false
+		}
+		// The application's SQL may wait for a lock, which must not hold up earlier changes of other records.
+		hasOtherRecords := len(g.records) > 1 || len(tx.views) > 1
+		if c.needsOwnTransaction && (g.hasSessionSQL || g.changers > 0 && hasOtherRecords) {
 			return false
 		}
 	}

@@ -208,14 +208,14 @@ func (u *update) mayRunAgain(conflict error) bool {
 	return isInTime
 }
 
-// readmit queues an update again, behind the other updates of the further executions that it has asked for.
-func (up *updater) readmit(u *update, further []string) {
+// readmit queues an update again, behind the other updates of the executions that it now needs.
+func (up *updater) readmit(u *update, ids []string) {
 	if !u.mayRunAgain(u.conflict) {
 		return
 	}
 	up.mu.Lock()
 	defer up.mu.Unlock()
-	u.ids = append(slices.Clip(u.ids), further...)
+	u.ids = ids
 	u.admitted = u.limitBegan()
 	up.enqueue(u)
 }

@@ -74,7 +74,7 @@ func (b bridge) PrepareJoint(read []*Execution, changes []*Write, removed []stri
 	}
 	size += j.expect(read, commits)
 	if len(changes) > 1 && size > b.s.limits.MaxCommit {
-		return nil, tooLarge("transaction", size, b.s.limits.MaxCommit)
+		return nil, tooLarge("size of the transaction in bytes", size, b.s.limits.MaxCommit)
 	}
 	head := commits[j.Commits[0].ID]
 	ordered.giveTo(head)
@@ -221,10 +221,12 @@ func (bridge) Results(head *Write) []Committed {
 	results := make([]Committed, len(head.joint.shares))
 	spawnsTaken := make(map[*Write]int)
 	for i, s := range head.joint.shares {
-		done := s.commit.Committed()
+		done := &results[i]
+		*done = s.commit.Committed()
 		if s.change != s.commit {
 			done.Version = s.change.encoded.Version
-			*hidden.Of(&done.ownState) = s.change.Next()
+			s.change.advance(s.change.state)
+			*hidden.Of(done) = s.change.state
 		}
 		done.Outbox = outbox.part(0, s.emits)
 		outbox = outbox.part(s.emits, outbox.Len-s.emits)
@@ -232,7 +234,6 @@ func (bridge) Results(head *Write) []Committed {
 		if s.spawns > 0 {
 			spawnsTaken[s.commit] += s.spawns
 		}
-		results[i] = done
 	}
 	return results
 }

@@ -174,13 +174,11 @@ func (a *applier) decideJoint(w *Write, reason error, rows versionRows, readErr 
 // whyNotApplied returns the error of a joint write. A conflict names the first execution that has changed.
 func (a *applier) whyNotApplied(w *Write, reason error, rows versionRows) error {
 	var conflict *ConflictError
-	consumes := false
 	for part := range w.parts {
 		row := rows.get(part.ID)
 		if err := row.check(part.ID); err != nil {
 			return err
 		}
-		consumes = consumes || part.Consumes()
 		if !hasChanged(part, row) {
 			continue
 		}
@@ -193,8 +191,22 @@ func (a *applier) whyNotApplied(w *Write, reason error, rows versionRows) error 
 		return reason
 	}
 	if conflict == nil {
-		conflict = &ConflictError{ID: w.encoded.ID, Expected: w.encoded.Base, Found: rows.get(w.encoded.ID).version, gone: consumes}
+		conflict = &ConflictError{ID: w.encoded.ID, Expected: w.encoded.Base, Found: rows.get(w.encoded.ID).version, gone: a.isGone(w.joint)}
 	}
 	a.s.counters.conflicts.Add(1)
 	return conflict
+}
+
+// isGone reports whether a joint has lost because of a timer or an event, given that its executions are as it expects
+// them. The other possible cause is an absent execution that has existed for a moment. A joint with only processed
+// events is not checked for that, because its sender reads those anyway, together with those of other joints.
+func (a *applier) isGone(j *joint) bool {
+	expectsAbsence := slices.ContainsFunc(j.expected, func(w *plan.Write) bool { return w.Base == 0 })
+	handlesRows := slices.ContainsFunc(j.Commits, func(w *plan.Write) bool { return w.SideEffects != nil && len(w.Fires)+len(w.Takes) > 0 })
+	if !expectsAbsence || !handlesRows {
+		return slices.ContainsFunc(j.Commits, func(w *plan.Write) bool { return w.Consumes() })
+	}
+	// After a failed read, a conflict makes the sender try again.
+	results, _ := a.s.query(a.ctx, Linearizable, j.FindGone(&a.s.traits))
+	return slices.ContainsFunc(results, func(r engine.Result) bool { return r.Len() > 0 })
 }

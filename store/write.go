@@ -71,9 +71,14 @@ func (w *Write) Ref() CommitRef {
 // conflict. w must be a commit.
 func (w *Write) Next() *Execution {
 	e := *w.state
+	w.advance(&e)
+	return &e
+}
+
+// advance gives the committed state its new version.
+func (w *Write) advance(e *Execution) {
 	e.Version = w.encoded.Version
 	e.base = base{token: w.encoded.Token, definition: w.encoded.Definition, list: w.encoded.List, parent: e.ParentID, err: e.Error, created: w.encoded.Created, moved: w.encoded.Moved}
-	return &e
 }
 
 // PrepareCommit validates and encodes a commit for [Store.Apply]. It does not block. Any error is

@@ -185,3 +185,30 @@ func (p *Plan) readUncreated(results []engine.Result) bool {
 	}
 	return true
 }
+
+var (
+	goneTimers = NewText("gone", `WITH w(id,path,at) AS (VALUES {(?,?,?)}) SELECT w.id AS id FROM w WHERE`+
+		` (SELECT 1 FROM timers t WHERE t.execution_id=w.id AND t.path=w.path AND t.fire_at+0=w.at LIMIT 1) IS NULL`).withID()
+	goneEvents = NewText("gone", `WITH w(id,seq) AS (VALUES {(?,?)}) SELECT w.id AS id FROM w WHERE`+
+		` (SELECT 1 FROM quorate_inbox i WHERE i.seq=w.seq AND i.execution_id||''=w.id LIMIT 1) IS NULL`).withID()
+)
+
+// FindGone returns the queries that have a row for each timer or event which the joint can no longer handle.
+func (j *Joint) FindGone(traits *engine.Traits) (stmts []engine.Statement) {
+	timers, events, repeats := Rows{Text: goneTimers}, Rows{Text: goneEvents}, Rows{Text: IsProcessed}
+	for _, w := range j.Commits {
+		if !w.Consumes() {
+			continue
+		}
+		for _, t := range w.Fires {
+			timers.addRow(w, engine.Text(t.Path), engine.Float(t.At))
+		}
+		for _, row := range w.Takes {
+			events.addRow(w, engine.Int(row.Seq))
+		}
+		for _, event := range w.Processed.Events {
+			repeats.addRow(w, engine.Int(0), engine.Text(w.ID), engine.Text(event))
+		}
+	}
+	return repeats.Emit(events.Emit(timers.Emit(nil, traits), traits), traits)
+}

@@ -42,6 +42,7 @@ func commits() []bound {
 			is("request turns", few, 1, "the stores that are starving"),
 			is("requested turns", few, 0, "the stores that are starving"),
 			is("lose", few, 1, "its keys").rare(),
+			is("gone", few, 0, "its keys").rare(),
 			is("uncreate", few, 1, "its keys").only(onPostgres),
 			is("receipt of request", few, 2, "its keys").only(onPostgres, onRqlite),
 			is("read receipt", few, 0, "the losers of one request").only(onPostgres, onRqlite),

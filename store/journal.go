@@ -1,6 +1,9 @@
 package store
 
-import "github.com/quorate/quorate/internal/base/hidden"
+import (
+	"github.com/quorate/quorate/internal/base/hidden"
+	"github.com/quorate/quorate/internal/sql/migration"
+)
 
 // The journal of a workflow is written by its execution's commits, and read by actor/fleet/internal/format/runlog.
 // A trigger removes it with the execution, whoever deletes that.
@@ -15,11 +18,11 @@ const (
 
 // quorateDeleted runs with its owner's rights, so that deleting an execution needs none on these tables. Its plan is
 // cached, perhaps while the table is empty.
-var quorateDeleted = definer{
-	name:   "quorate_deleted",
-	header: `() RETURNS trigger SET enable_seqscan=off`,
-	tables: []string{"quorate_journal", "quorate_history"},
-	body: `BEGIN
+var quorateDeleted = migration.Definer{
+	Name:   "quorate_deleted",
+	Header: `() RETURNS trigger SET enable_seqscan=off`,
+	Tables: []string{"quorate_journal", "quorate_history"},
+	Body: `BEGIN
 	DELETE FROM quorate_journal WHERE execution_id=ANY(ARRAY(SELECT id::text COLLATE "C" FROM gone));
 	` + dropHistoryPostgres + `
 	RETURN NULL;

@@ -1,5 +1,7 @@
 package store
 
+import "github.com/quorate/quorate/internal/sql/migration"
+
 // The triggers on the inbox see to rows that other services insert, which have no slot. They
 // stamp the arrival, park a row that no fleet would ever read or that would run at the wrong
 // time, and drop a repeated event.
@@ -42,12 +44,12 @@ var stampTrigger = object{"quorate_inbox_stamped", `CREATE TRIGGER IF NOT EXISTS
 
 // quorateReceive is the trigger's function for PostgreSQL. It runs with its owner's
 // rights, so that a sender needs only the right to insert into the inbox.
-var quorateReceive = definer{
-	name:      "quorate_receive",
-	header:    `() RETURNS trigger`,
-	tables:    []string{"quorate_received"},
-	functions: []string{"quorate_json", "quorate_json_type"},
-	body: `DECLARE problem text; id text; k text; latest bigint;
+var quorateReceive = migration.Definer{
+	Name:      "quorate_receive",
+	Header:    `() RETURNS trigger`,
+	Tables:    []string{"quorate_received"},
+	Functions: []string{"quorate_json", "quorate_json_type"},
+	Body: `DECLARE problem text; id text; k text; latest bigint;
 BEGIN
 	NEW.arrived:=floor(extract(epoch FROM clock_timestamp())*1000);
 	SELECT ` + inboxProblem + ` INTO problem FROM (SELECT NEW.definition_id,NEW.execution_id,NEW.due) e;

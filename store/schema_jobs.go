@@ -25,7 +25,7 @@ func jobObjects(d engine.Dialect) []object {
 		demand.guarded("executions", "quorate_inbox"),
 		history.guarded("executions", "quorate_history"),
 		{plan.SendCalls, plan.CreateSendCalls},
-		quorateSend.object(),
+		definerObject(quorateSend),
 	}
 }
 
@@ -35,14 +35,14 @@ func (o object) guarded(tables ...string) object {
 }
 
 // quorateSend runs with its owner's rights, so that a sender needs none on a table.
-var quorateSend = definer{
-	name:      plan.SendFunction,
-	types:     plan.SendTypes,
-	header:    plan.SendHeader,
-	body:      migration.GuardSend(plan.SendBody),
-	tables:    []string{"quorate_inbox", "quorate_sent"},
-	sequences: []string{plan.SendCalls},
-	isGranted: true,
+var quorateSend = migration.Definer{
+	Name:      plan.SendFunction,
+	Types:     plan.SendTypes,
+	Header:    plan.SendHeader,
+	Body:      migration.GuardSend(plan.SendBody),
+	Tables:    []string{"quorate_inbox", "quorate_sent"},
+	Sequences: []string{plan.SendCalls},
+	IsGranted: true,
 }
 
 // quorateValue defines quorate_value(data, field): the JSON value for which the field stands, or null.

@@ -2,7 +2,11 @@ package store
 
 import (
 	"fmt"
+	"slices"
 	"strings"
+
+	"github.com/quorate/quorate/internal/sql/declared"
+	"github.com/quorate/quorate/internal/sql/migration"
 )
 
 // On PostgreSQL, the functions that use tables name the schemas of those, in their search_path or in their code. After a schema is
@@ -33,18 +37,26 @@ const sqlFunctionPaths = `SELECT p.oid::regprocedure AS signature,p.proconfig AS
 	` FROM ` + functionPaths + ` JOIN pg_proc p ON p.proname=f.name::name WHERE ` + isFunctionInUse
 
 // sqlMovedFunctions is a part of the query for the catalog. The server writes a path with a comma and a space between its
-// names. In the code of a [definer], a space comes before each table.
+// names. In the code of a [migration.Definer], a space comes before each table.
 var sqlMovedFunctions = ` UNION ALL SELECT '` + movedFunctions + `' FROM (` + sqlFunctionPaths + `) m,unnest(m.schemas) needed WHERE NOT EXISTS(` +
 	`SELECT 1 FROM unnest(m.settings) setting WHERE starts_with(setting,'search_path=') AND strpos(', '||substr(setting,13)||',',', '||needed||',')>0)` +
 	` UNION ALL SELECT '` + movedFunctions + `' FROM ` + tablesOfDefiners() + ` JOIN pg_proc p ON p.proname=d.function::name JOIN pg_class c ON c.oid=to_regclass(d.name)` +
 	` WHERE ` + isFunctionInUse + ` AND strpos(p.prosrc,' '||c.relnamespace::regnamespace||'.'||d.name)=0`
 
+var definers = []migration.Definer{quorateReceive, quorateDeleted, quorateDropStream, quorateSend}
+
+func definerObject(d migration.Definer) object { return object{d.Name, d.Create()} }
+
 // tablesOfDefiners returns a table d with a row for each table that such a function uses.
 func tablesOfDefiners() string {
 	var rows []string
-	for _, d := range definers {
-		for _, table := range d.tables {
-			rows = append(rows, `('`+d.name+`','`+table+`')`)
+	all := slices.Clone(definers)
+	for _, set := range declared.All {
+		all = append(all, set.Function)
+	}
+	for _, d := range all {
+		for _, table := range d.Tables {
+			rows = append(rows, `('`+d.Name+`','`+table+`')`)
 		}
 	}
 	return `(VALUES` + strings.Join(rows, ",") + `) d(function,name)`
@@ -54,10 +66,19 @@ func tablesOfDefiners() string {
 func mendFunctions() []string {
 	ddl := []string{mendPaths}
 	for _, d := range definers {
-		ddl = append(ddl, inPlace(d.object()))
+		ddl = append(ddl, inPlace(definerObject(d)))
+	}
+	for _, set := range declared.All {
+		ddl = append(ddl, fmt.Sprintf(ifFunctionExists, set.Function.Name, inPlace(definerObject(set.Function))))
 	}
 	return ddl
 }
+
+const ifFunctionExists = `DO $exists$BEGIN
+IF EXISTS(SELECT 1 FROM pg_proc p WHERE p.proname='%s' AND ` + isFunctionInUse + `) THEN
+%s;
+END IF;
+END$exists$`
 
 // mendPaths writes out the session's path, since Citus refuses FROM CURRENT here.
 const mendPaths = `DO $$DECLARE m record;

@@ -1,5 +1,7 @@
 package store
 
+import "github.com/quorate/quorate/internal/sql/migration"
+
 // A stream is written by package fleet: see plan.StreamRow. Triggers remove it, whoever deletes the rows:
 // with its execution, or with the event that has written to it last if that leaves no execution. Such an
 // event has a scope, as one with checkpoints has.
@@ -24,11 +26,11 @@ const (
 )
 
 // quorateDropStream runs with its owner's rights, since a role of an earlier release has none on the table.
-var quorateDropStream = definer{
-	name:   "quorate_drop_stream",
-	header: `() RETURNS trigger SET enable_seqscan=off`,
-	tables: []string{"quorate_streams", "quorate_inbox", "executions"},
-	body: `BEGIN
+var quorateDropStream = migration.Definer{
+	Name:   "quorate_drop_stream",
+	Header: `() RETURNS trigger SET enable_seqscan=off`,
+	Tables: []string{"quorate_streams", "quorate_inbox", "executions"},
+	Body: `BEGIN
 	IF TG_LEVEL='ROW' THEN
 		` + dropAbandoned + `
 	ELSE

@@ -72,27 +72,27 @@ func isOutsider(letsIn string) string {
 // SettleRights returns the statements that give objects which an upgrade has just made the rights of the older ones.
 func SettleRights(added []string) (ddl []string) {
 	if slices.Contains(added, historyTable) {
-		ddl = append(ddl, grantHistory())
+		ddl = append(ddl, GrantLikeExecutions(historyTable))
 	}
 	return append(ddl, closeToOutsiders(added))
 }
 
 const historyTable = "quorate_history"
 
-// grantHistory returns a statement for roles that got their rights table by table. Commits move jobs from executions into the
-// history, so whoever may work on all rows of the one gets the same rights on the other.
-func grantHistory() string {
+// GrantLikeExecutions returns a statement for roles that got their rights table by table. Whoever may work on all rows of
+// executions gets the same rights on a new table that goes with it, such as the history, into which commits move jobs.
+func GrantLikeExecutions(table string) string {
 	const (
 		policy     = `SELECT 1 FROM pg_policy y WHERE y.polrelid=t.oid AND ` + appliesToRole
 		isLetIn    = `EXISTS(` + policy + ` AND y.polpermissive AND y.polcmd='*' AND ` + isForAllRows + `) AND NOT EXISTS(` + policy + ` AND NOT y.polpermissive)`
 		hasAllRows = `EXISTS(SELECT 1 FROM pg_class t WHERE t.oid='executions'::regclass AND (NOT t.relrowsecurity OR ` + passesPolicies + ` OR ` + isLetIn + `))`
-		isNoOwner  = `g.grantee<>(SELECT relowner FROM pg_class WHERE oid='` + historyTable + `'::regclass)`
 	)
+	isNoOwner := `g.grantee<>(SELECT relowner FROM pg_class WHERE oid='` + table + `'::regclass)`
 	return `DO $$DECLARE wanted record;
 BEGIN
 	FOR wanted IN SELECT g.privilege,g.role FROM ` + grantsOn("executions") +
 		` WHERE g.privilege IN ('SELECT','INSERT','UPDATE','DELETE') AND ` + isNoOwner + ` AND ` + hasAllRows + ` LOOP
-		EXECUTE format('GRANT %s ON ` + historyTable + ` TO %s',wanted.privilege,wanted.role);
+		EXECUTE format('GRANT %s ON ` + table + ` TO %s',wanted.privilege,wanted.role);
 	END LOOP;
 END$$`
 }

@@ -39,7 +39,7 @@ type Component struct {
 	// indexes tell versions apart: see shape.go.
 	Version int
 	// DDL creates the tables. Its statements are idempotent, and in SQL that SQLite and
-	// PostgreSQL both take, with the types TEXT and BIGINT.
+	// PostgreSQL both take, with the types TEXT and BIGINT. A table may be WITHOUT ROWID.
 	DDL []string
 	// Upgrade, if set, runs after DDL and converts what older releases left. It may be
 	// interrupted anywhere, repeated, and run by several processes at once.
@@ -165,6 +165,16 @@ func Statements(d engine.Dialect) []string {
 
 var created = regexp.MustCompile(`^CREATE TABLE IF NOT EXISTS (\w+)`)
 
+// Tables returns the names of the component's tables.
+func (c Component) Tables() (names []string) {
+	for _, sql := range c.DDL {
+		if m := created.FindStringSubmatch(sql); m != nil {
+			names = append(names, m[1])
+		}
+	}
+	return names
+}
+
 // look returns the version on record, 0 if there is none, and the database's error for a table
 // that is missing.
 func look(ctx context.Context, eng engine.Engine, component string, ddl []string) (at int, missing, err error) {
@@ -215,7 +225,7 @@ func skipTablesOnPath(ctx context.Context, eng engine.Engine, ddl []string) ([]s
 
 // postgres gives texts the order of their bytes, which they have in SQLite, and lets a
 // column be there already, which SQLite's engines do by themselves.
-var postgres = strings.NewReplacer(" TEXT", ` TEXT COLLATE "C"`, " ADD COLUMN ", " ADD COLUMN IF NOT EXISTS ")
+var postgres = strings.NewReplacer(" TEXT", ` TEXT COLLATE "C"`, " ADD COLUMN ", " ADD COLUMN IF NOT EXISTS ", " WITHOUT ROWID", "")
 
 func forDialect(d engine.Dialect, ddl []string) []string {
 	if d == engine.PostgreSQL {

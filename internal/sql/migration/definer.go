@@ -1,4 +1,4 @@
-package store
+package migration
 
 import (
 	"fmt"
@@ -7,30 +7,29 @@ import (
 	"strings"
 )
 
-// definer is a function of PostgreSQL that runs with its owner's rights. Its path has none of the database's own schemas,
+// Definer is a function of PostgreSQL that runs with its owner's rights. Its path has none of the database's own schemas,
 // since whoever may create in one could put a function there that suits a call better than the server's.
 // So its code names each object of ours with the schema in which that lay when the function was made.
-type definer struct {
-	name string
-	// types are those of its arguments, and header is what stands between its name and its language.
-	types, header string
-	// body is its code, which names no schema.
-	body string
-	// tables, sequences and functions are ours that the code uses.
-	tables, sequences, functions []string
-	// isGranted tells that operators give roles the right to call it. The others serve triggers, and a role with that
+type Definer struct {
+	Name string
+	// Types are those of its arguments, and Header is what stands between its name and its language.
+	Types, Header string
+	// Body is its code, which names no schema.
+	Body string
+	// Tables, Sequences and Functions are ours that the code uses.
+	Tables, Sequences, Functions []string
+	// IsGranted tells that operators give roles the right to call it. The others serve triggers, and a role with that
 	// right could attach one to a table of its own.
-	isGranted bool
+	IsGranted bool
 }
 
-var definers = []definer{quorateReceive, quorateDeleted, quorateDropStream, quorateSend}
-
-func (d definer) object() object {
+// Create returns the statement that creates or replaces the function.
+func (d Definer) Create() string {
 	revoke := revokeFromAll
-	if d.isGranted {
+	if d.IsGranted {
 		revoke = revokeFromPublic
 	}
-	return object{d.name, fmt.Sprintf(createDefiner, d.name+"("+d.types+")", d.name+d.header, d.qualifiedBody(), revoke)}
+	return fmt.Sprintf(createDefiner, d.Name+"("+d.Types+")", d.Name+d.Header, d.qualifiedBody(), revoke)
 }
 
 const createDefiner = `DO $do$DECLARE
@@ -54,13 +53,13 @@ FOR holder IN SELECT a.grantee FROM pg_proc p,aclexplode(p.proacl) a WHERE p.oid
 END LOOP;`
 
 // qualifiedBody returns an expression for the code with the schemas in it.
-func (d definer) qualifiedBody() string {
-	names := slices.Concat(d.tables, d.sequences, d.functions)
-	code := strings.ReplaceAll(d.body, "%", "%%")
+func (d Definer) qualifiedBody() string {
+	names := slices.Concat(d.Tables, d.Sequences, d.Functions)
+	code := strings.ReplaceAll(d.Body, "%", "%%")
 	var arguments []string
 	for i, name := range names {
 		lookup := `(SELECT relnamespace::regnamespace FROM pg_class WHERE oid='` + name + `'::regclass)`
-		if slices.Contains(d.functions, name) {
+		if slices.Contains(d.Functions, name) {
 			lookup = `(SELECT pronamespace::regnamespace FROM pg_proc WHERE oid='` + name + `(text,text)'::regprocedure)`
 		}
 		code = strings.ReplaceAll(code, `'`+name+`'`, fmt.Sprintf("%%%d$L", i+1)) // The code may name it by a text.

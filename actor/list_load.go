@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/store"
 )
 
@@ -85,6 +86,9 @@ func loadItems(ctx context.Context, st *store.Store, summaries []store.Summary) 
 	}
 	st.FetchEach(ctx, reads, func(i int, err error) {
 		itemOfRead[i].execution = reads[i].Loaded().Execution
+		if err == nil && hidden.Of(st).Expiry().HasEnded(itemOfRead[i].execution) {
+			err = store.ErrNotFound
+		}
 		itemOfRead[i].err = err
 	})
 	return items

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"iter"
 	"reflect"
+	"time"
 
 	"github.com/quorate/quorate/store"
 )
@@ -51,6 +52,13 @@ type Record[T any] struct {
 	Version int64
 	// Value is the application's data.
 	Value T
+	// ExpiresAt is when the record expires, by the database's clock. The zero time means never. From then on, typed calls
+	// treat the record as deleted, and its id and keys are free. In an update, set the commit's Execution.ExpiresAt.
+	//
+	// A write judges the expiry when it reads the record, or when Save is called. One that extends the expiry at the last
+	// moment can therefore succeed although a concurrent Load has missed the record, but never once another write has
+	// found it absent.
+	ExpiresAt time.Time
 
 	loaded *store.Execution // nil for a new record; never modified, so copies of a Record can share it
 }
@@ -75,11 +83,18 @@ func RecordsOf[T any](s *Store, definition string) *Records[T] {
 // An id that belongs to another definition, or to a job or workflow, gives [store.ErrNotFound]. Stored data that does
 // not fit T gives a [*store.InvalidDataError].
 func (r *Records[T]) Load(ctx context.Context, id string) *Future[Record[T]] {
-	return convertFuture(r.set.load(ctx, id), r.recordOf)
+	return convertFuture(r.set.load(ctx, id), r.unexpiredRecordOf)
+}
+
+func (r *Records[T]) unexpiredRecordOf(e *store.Execution) (Record[T], error) {
+	if r.set.hasExpired(e) {
+		return Record[T]{}, &store.NotFoundError{ID: e.ID}
+	}
+	return r.recordOf(e)
 }
 
 func (r *Records[T]) recordOf(e *store.Execution) (Record[T], error) {
-	record := Record[T]{ID: e.ID, Version: e.Version, loaded: e}
+	record := Record[T]{ID: e.ID, Version: e.Version, ExpiresAt: e.ExpiresAt, loaded: e}
 	if err := r.set.decode("read", e, &record.Value); err != nil {
 		return Record[T]{}, err
 	}
@@ -95,7 +110,7 @@ func (r *Records[T]) recordOf(e *store.Execution) (Record[T], error) {
 // not copied.
 //
 // Otherwise the record must have been loaded under its ID, or Save fails with [store.ErrInvalid]. Save fails with
-// ErrConflict if the stored record has changed since then, or if record.Version is not the version that was loaded. To
+// ErrConflict if the stored record has changed or expired since then, or if record.Version is not the version that was loaded. To
 // implement HTTP's If-Match, load the record, set Version to the version that the client has sent, and save it.
 func (r *Records[T]) Save(ctx context.Context, record Record[T]) *CommitFuture {
 	return r.set.save(ctx, record.ref(), &record.Value)
@@ -209,5 +224,5 @@ func (r *Records[T]) listedRecord(item loadedItem) (Record[T], error) {
 }
 
 func (r *Record[T]) ref() recordRef {
-	return recordRef{id: r.ID, version: r.Version, loaded: r.loaded}
+	return recordRef{id: r.ID, version: r.Version, expiresAt: r.ExpiresAt, loaded: r.loaded}
 }

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"reflect"
+	"time"
 
 	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/internal/sql/plan"
@@ -21,12 +22,14 @@ type recordSet struct {
 
 // recordRef is a [Record] without its value.
 type recordRef struct {
-	id      string
-	version int64
-	loaded  *store.Execution
+	id        string
+	version   int64
+	expiresAt time.Time
+	loaded    *store.Execution
 }
 
 func newRecordSet(s *Store, definition string, t reflect.Type) recordSet {
+	s.updates.sweeper.begin()
 	return recordSet{s: s, definition: definition, codec: newValueCodec(t)}
 }
 
@@ -52,6 +55,7 @@ func (rs *recordSet) newCommit(ref recordRef, value any) (*store.Commit, error) 
 	if err != nil {
 		return nil, err
 	}
+	e.ExpiresAt = ref.expiresAt
 	if err := rs.codec.encode("commit", e, value); err != nil {
 		return nil, err
 	}
@@ -76,6 +80,9 @@ func (rs *recordSet) baseOf(ref recordRef) (*store.Execution, error) {
 	}
 	if err := rs.checkLoaded(ref); err != nil {
 		return nil, err
+	}
+	if rs.hasExpired(ref.loaded) {
+		return nil, &store.ConflictError{ID: ref.id, Expected: ref.version, Found: store.NoVersion}
 	}
 	return ref.loaded.Clone(), nil
 }
@@ -154,5 +161,10 @@ func (rs *recordSet) delete(ctx context.Context, ref recordRef) error {
 	if err := rs.checkLoaded(ref); err != nil {
 		return err
 	}
-	return rs.s.delete(ctx, ref.loaded)
+	// Only the deletion can tell whether the record was refreshed meanwhile.
+	hasExpired := rs.hasExpired(ref.loaded)
+	if err := rs.s.delete(ctx, ref.loaded); err != nil || !hasExpired {
+		return err
+	}
+	return &store.NotFoundError{ID: ref.id}
 }

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"time"
 
 	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/store"
@@ -71,6 +72,9 @@ type Tx struct {
 	events       map[event]bool
 	skippedFires []store.Timer
 
+	now           time.Time // by the database's clock; zero until the run meets an expiry
+	hasMetExpired bool      // the run is discarded: see expiry.go
+
 	missing []string // the ids that it has asked for, and that are not loaded
 	err     error    // fails the transaction, whatever its function returns
 
@@ -135,6 +139,12 @@ func (tx *Tx) read(id string) (*view, error) {
 		v.found = p.state
 	}
 	v.state = v.found
+	if hasExpired, err := tx.hasExpired(v.state); err != nil {
+		return nil, err
+	} else if hasExpired {
+		tx.hasMetExpired = true
+		return nil, errNotLoaded
+	}
 	tx.views = append(tx.views, v)
 	return v, nil
 }
@@ -254,7 +264,10 @@ func (tx *Tx) change(id string, creates bool, fn func(*store.Commit) error) erro
 	}
 	v.state, v.hasTrace = w.Next(), v.hasTrace || c.Trace != nil
 	tx.changes = append(tx.changes, tx.describe(v, c, w))
-	return nil
+	if hasExpired, err := tx.hasExpired(v.state); err != nil || !hasExpired {
+		return err
+	}
+	return tx.remove(v)
 }
 
 func (v *view) call(fn func(*store.Commit) error, c *store.Commit) error {

@@ -28,6 +28,8 @@ type group struct {
 	// events holds each ProcessedEvent that a function has set. It is true if the group records that event.
 	events map[event]bool
 
+	blocked *update // the queued update that has met an expired record, and so has ended the group
+
 	hasRefusedEvent bool // an event's function has failed, so the commit will not show whether it is a repeat
 	consumes        bool // a change handles a timer or an inbox event, and fails if that is gone
 	hasSessionSQL   bool
@@ -76,6 +78,10 @@ func (o *owner) buildGroup() {
 		switch {
 		case len(tx.missing) > 0:
 			o.updater.readmit(u, tx.nextIDs())
+		case tx.hasMetExpired:
+			g.blocked = u
+			o.requeue([]*update{u})
+			return
 		case err == nil && !g.admits(tx):
 			o.requeue([]*update{u})
 			return

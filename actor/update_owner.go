@@ -79,6 +79,8 @@ func (o *owner) run() {
 		}
 		o.buildGroup()
 		switch g := o.group; {
+		case g.blocked != nil && len(g.results) == 0:
+			o.deleteExpired(g.blocked)
 		case (g.hasRefusedEvent || o.expectsRepeats) && !o.checkEvents():
 		case len(g.changes) > 0:
 			o.commit()

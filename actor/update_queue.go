@@ -23,6 +23,7 @@ type updater struct {
 	cancel     context.CancelCauseFunc
 	failures   *failureReporter
 	streaks    streaks
+	sweeper    *sweeper
 
 	// Updates do not share the synchronous store's requester, because they can starve that store's other commits too.
 	requester    *rivals.Requester
@@ -39,6 +40,7 @@ func newUpdater(c *core, o *options) *updater {
 	up.byID, up.all = make(map[string]*owner), make(map[*owner]struct{})
 	up.ctx, up.cancel = context.WithCancelCause(context.Background())
 	up.requester = rivals.NewRequester(c.st.Engine())
+	up.sweeper = startSweeper(c.st, o.log)
 	return up
 }
 
@@ -85,6 +87,7 @@ func (up *updater) admit(u *update, try bool) error {
 // drain stops accepting updates, and waits until all are finished. If ctx ends first, it fails the
 // queued updates and returns their number. Updates that are being committed end when the write queue closes.
 func (up *updater) drain(ctx context.Context) (unsent int) {
+	up.sweeper.close()
 	up.mu.Lock()
 	up.closed = true
 	up.mu.Unlock()

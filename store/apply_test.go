@@ -273,7 +273,7 @@ func TestApplyLooksIntoARefusalAfterABatchWasUndone(t *testing.T) {
 				var row []engine.Value
 				if want == nil {
 					for _, w := range writes {
-						row = append(row, engine.Text(w.Key()), engine.Int(1), engine.Text(w.encoded.Token), engine.Text(""), engine.Int(0), engine.Text(""))
+						row = append(row, engine.Text(w.Key()), engine.Int(1), engine.Text(w.encoded.Token), engine.Text(""), engine.Int(0), engine.Text(""), engine.Value{})
 					}
 				}
 				return rowsOf(lookColumns, row...), nil

@@ -167,10 +167,7 @@ func (a *applier) recoverWinners(batch []*Write, cause error) (noneHasWon bool) 
 	if len(batch) == 0 {
 		return true
 	}
-	ids := make([]string, len(batch))
-	for i, w := range batch {
-		ids[i] = w.encoded.ID
-	}
+	ids := idsOf(batch)
 	slices.Sort(ids)
 	rows, err := a.s.readBack(a.readBackContext(batch), slices.Compact(ids))
 	if err != nil {

@@ -48,6 +48,7 @@ func (s *Store) prepareDelete(ctx context.Context, e *Execution, sparesFailedJob
 		return nil, &InvalidError{Field: "Execution.Version", Reason: "is less than 1"}
 	}
 	victim := victimOf(e, sparesFailedJobs)
+	victim.IsExpired = expiry{s}.HasEnded(e)
 	if !e.base.known() {
 		// Without the row's token, a repeated request could remove the id's next execution.
 		rows, err := s.readBack(ctx, []string{e.ID})

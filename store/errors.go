@@ -60,6 +60,7 @@ type ConflictError struct {
 
 	token, definition string // of the row at version Found, if it was read
 	isFleetWork       bool   // that row belongs to a job or workflow, and the commit would create a typed record
+	mayHaveExpired    bool   // that row has an expiry, which nobody has compared with the clock
 	gone              bool
 }
 

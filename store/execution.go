@@ -69,6 +69,11 @@ type Execution struct {
 	CreatedAt  time.Time
 	UpdatedAt  time.Time
 	FinishedAt time.Time
+	// ExpiresAt is when the execution expires, by the database's clock. The zero time means never. From then on, the
+	// typed calls of package actor treat it as deleted. Other calls see it until an asynchronous store has deleted it,
+	// which one does if it uses typed records or has committed an expiry. A fleet parks the events for an execution that
+	// has an expiry. The time is stored to about a microsecond.
+	ExpiresAt time.Time
 
 	origin *jsonDocument // what it was decoded from, or nil
 	base   base
@@ -80,6 +85,7 @@ type base struct {
 	definition, list string // the indexed columns
 	parent, err      string // by which it is found
 	created, moved   int64  // in microseconds since 1970, 0 if that is not known
+	expires          int64  // see expiryMicros
 }
 
 // known reports whether the execution came from a row. Each has a status.
@@ -91,6 +97,7 @@ var executionFields = [...]field{
 	{"history", 0}, {"context", 0}, {"processed_events", 0}, {"version", 0}, {"priority", 0},
 	{"parent_id", loose | nullable}, {"child_id", loose | nullable}, {"deferred", 0}, {"children", 0},
 	{"invoke_seq", 0}, {"created_at", sparse}, {"updated_at", sparse}, {"finished_at", sparse},
+	{"expires_at", loose | sparse},
 }
 
 // values returns where the Go fields are, in the order of executionFields. Only the
@@ -102,6 +109,7 @@ func (e *Execution) values(version *int64) [len(executionFields)]any {
 		&e.History, &e.Context, &e.ProcessedEvents, version, &e.Priority,
 		&e.ParentID, &e.ChildID, &e.Deferred, &e.Children,
 		&e.InvokeSeq, (*seconds)(&e.CreatedAt), (*seconds)(&e.UpdatedAt), (*seconds)(&e.FinishedAt),
+		(*seconds)(&e.ExpiresAt),
 	}
 }
 

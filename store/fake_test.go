@@ -152,12 +152,12 @@ func rowsOf(columns []string, values ...engine.Value) []engine.Result {
 // fakeTimeBegins is when the tests in fake time prepare their writes.
 var fakeTimeBegins = time.Date(2000, 1, 1, 0, 0, 0, 0, time.UTC)
 
-var lookColumns = []string{"id", "version", "token", "before", "created", "definition"}
+var lookColumns = []string{"id", "version", "token", "before", "created", "definition", "expires"}
 
 // looked answers a look at one execution, which is there unless row is empty.
 func looked(row ...engine.Value) []engine.Result {
 	if len(row) > 0 {
-		row = append(row, engine.Int(fakeTimeBegins.UnixMicro()), engine.Text(""))
+		row = append(row, engine.Int(fakeTimeBegins.UnixMicro()), engine.Text(""), engine.Value{})
 	}
 	return rowsOf(lookColumns, row...)
 }

@@ -97,6 +97,7 @@ func (s *Store) fetchLarge(ctx context.Context, deadline time.Time, reads []*Rea
 
 // fetchQuery sends the statements of reads.
 type fetchQuery struct {
+	ctx        context.Context // of the call
 	run        func([]engine.Statement) ([]engine.Result, error)
 	withholds  bool // the response may leave out the data of large executions
 	mayBeStale bool // an old version in the response is no sign of a rollback
@@ -115,16 +116,16 @@ func (s *Store) briefIfFew(ctx context.Context, rowCount int) context.Context {
 
 // smallRowsQuery returns a query for the given number of executions. On rqlite it leaves out the data of large ones.
 func (s *Store) smallRowsQuery(ctx context.Context, rowCount int) fetchQuery {
-	ctx = s.briefIfFew(ctx, rowCount)
-	return fetchQuery{withholds: s.large != nil, mayBeStale: enginectx.Poll.In(ctx), run: func(stmts []engine.Statement) ([]engine.Result, error) {
-		return s.querySmall(ctx, executionData, rowCount, stmts)
+	brief := s.briefIfFew(ctx, rowCount)
+	return fetchQuery{ctx: ctx, withholds: s.large != nil, mayBeStale: enginectx.Poll.In(ctx), run: func(stmts []engine.Statement) ([]engine.Result, error) {
+		return s.querySmall(brief, executionData, rowCount, stmts)
 	}}
 }
 
 // largeRowsQuery returns a query for executions whose total size is known. deadline is the store's limit for the whole
 // call.
 func (s *Store) largeRowsQuery(ctx context.Context, deadline time.Time, size int64) fetchQuery {
-	return fetchQuery{run: func(stmts []engine.Statement) ([]engine.Result, error) {
+	return fetchQuery{ctx: ctx, run: func(stmts []engine.Statement) ([]engine.Result, error) {
 		limited, cancel := context.WithDeadlineCause(ctx, deadline, failure.ErrTimeout)
 		defer cancel()
 		results, err := s.queryLarge(limited, size, stmts)

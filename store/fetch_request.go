@@ -27,8 +27,15 @@ func (s *Store) fetchOnce(reads []*Read, q fetchQuery, report func(i int, err er
 		}
 		return nil
 	}
+	var clockErr error
+	if slices.ContainsFunc(reads, (*Read).foundExpiry) {
+		_, clockErr = expiry{s}.Now(q.ctx) // Its callers can then judge the expiry without waiting.
+	}
 	for i, r := range reads {
 		err := request.rowErrors[i]
+		if r.foundExpiry() {
+			err = clockErr
+		}
 		if err == nil && r.exec != nil {
 			err = s.checkLoadedVersion(r)
 		}
@@ -51,6 +58,8 @@ func (s *Store) fetchOnce(reads []*Read, q fetchQuery, report func(i int, err er
 	}
 	return large
 }
+
+func (r *Read) foundExpiry() bool { return r.exec != nil && !r.exec.ExpiresAt.IsZero() }
 
 // checkLoadedVersion returns an error if the database has lost a version that the store had seen.
 // Otherwise it remembers the loaded version.
@@ -236,6 +245,7 @@ func (r *Read) decodeRow(row []engine.Value, cols *[9]int, withheld int64) error
 	moved, _ := row[cols[fetchedMoved]].Int()
 	if hasToken {
 		e.base = base{token: token, definition: definition, list: listKey(e.Status, e.ParentID), parent: e.ParentID, err: e.Error, created: created, moved: moved}
+		e.base.expires = expiryMicros(e.ExpiresAt)
 	}
 	r.exec = e
 	return nil

@@ -184,7 +184,7 @@ func (a *applier) whyNotApplied(w *Write, reason error, rows versionRows) error 
 		}
 		w.noteConflict(part, row.version)
 		if conflict == nil {
-			conflict = &ConflictError{ID: part.ID, Expected: part.Base, Found: row.version}
+			conflict = &ConflictError{ID: part.ID, Expected: part.Base, Found: row.version, mayHaveExpired: row.hasExpiry}
 		}
 	}
 	if conflict == nil && reason != nil {

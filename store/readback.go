@@ -22,7 +22,7 @@ func (a *applier) decideByReadBack(batch []*Write, reason error) {
 // decideFromRows carries out the step that [afterReadBack] chooses for each commit. rows and readErr are the results
 // of readBack.
 func (a *applier) decideFromRows(batch []*Write, reason error, rows versionRows, readErr error) {
-	var toResend []*Write
+	var toResend, creations []*Write
 	for _, w := range a.settleJoints(batch) {
 		if w.joint != nil {
 			a.decideJoint(w, reason, rows, readErr)
@@ -42,13 +42,11 @@ func (a *applier) decideFromRows(batch []*Write, reason error, rows versionRows,
 			a.s.counters.recovered.Add(1)
 			a.reportApplied(w)
 		case reportConflict:
-			a.s.counters.conflicts.Add(1)
-			w.noteConflict(&w.encoded, row.version)
-			gone := isInputGone(w, row, reason)
-			a.report(int(w.index), w.conflictError(&ConflictError{
-				ID: w.encoded.ID, Expected: w.encoded.Base, Found: row.version,
-				token: row.token, definition: row.definition, isFleetWork: row.isFleetWork, gone: gone,
-			}))
+			if w.mayHaveLostToExpired(row) {
+				creations = append(creations, w)
+			} else {
+				a.reportConflict(w, row, reason)
+			}
 		case reportNotApplied:
 			a.report(int(w.index), reason)
 		case reportBadRow:
@@ -59,6 +57,7 @@ func (a *applier) decideFromRows(batch []*Write, reason error, rows versionRows,
 			toResend = append(toResend, w)
 		}
 	}
+	toResend = append(toResend, a.freeIDs(creations, rows)...)
 	if len(toResend) == 0 {
 		return
 	}
@@ -69,6 +68,17 @@ func (a *applier) decideFromRows(batch []*Write, reason error, rows versionRows,
 		return
 	}
 	a.applyBatch(toResend)
+}
+
+// reportConflict reports a commit that has lost. row and reason are as for [afterReadBack].
+func (a *applier) reportConflict(w *Write, row versionRow, reason error) {
+	a.s.counters.conflicts.Add(1)
+	w.noteConflict(&w.encoded, row.version)
+	a.report(int(w.index), w.conflictError(&ConflictError{
+		ID: w.encoded.ID, Expected: w.encoded.Base, Found: row.version,
+		token: row.token, definition: row.definition, isFleetWork: row.isFleetWork, gone: isInputGone(w, row, reason),
+		mayHaveExpired: row.hasExpiry && !w.mayHaveLostToExpired(row), // Otherwise freeIDs has found it live.
+	}))
 }
 
 // reportUnknownWithRow reports that a commit's outcome is unknown, and includes what its row showed.
@@ -137,7 +147,7 @@ func (s *Store) readBack(ctx context.Context, ids []string) (versionRows, error)
 	found := make(versionRows, len(ids))
 	for i := range results {
 		res := &results[i]
-		cols, err := columns(res, "id", "version", "token", "before", "created", "definition")
+		cols, err := columns(res, "id", "version", "token", "before", "created", "definition", "expires")
 		if err != nil {
 			return nil, err
 		}
@@ -150,6 +160,8 @@ func (s *Store) readBack(ctx context.Context, ids []string) (versionRows, error)
 			created, _ := values[cols[4]].Int()
 			definition, _ := values[cols[5]].Bytes()
 			row := versionRow{version: version, token: token, previousToken: before, definition: definition, created: created, hasInvalidVersion: !ok}
+			expires, _ := values[cols[6]].Bytes()
+			row.hasExpiry = expires != ""
 			if ok {
 				row.rollback = s.versions.detectRollback(s.log, id, known[id], version, created)
 			}

@@ -30,6 +30,9 @@ func (w *Write) Overtaken(earlier *Write, err error) error {
 	if w.encoded.Uncertain && !followsFailure {
 		return nil
 	}
+	if w.createsTypedRecord() && mayLeaveExpired(earlier, err) {
+		return nil
+	}
 	// lost describes the row as the earlier commit left it. That is the commit's own version, unless it failed.
 	lost := &ConflictError{ID: w.encoded.ID, Expected: w.encoded.Base, Found: earlier.encoded.Version, token: earlier.encoded.Token, definition: earlier.encoded.Definition}
 	baseToken, isBaseKnown := w.encoded.BaseToken, w.encoded.BaseKnown

@@ -136,6 +136,9 @@ func (l *Limits) labelsOf(c *Commit) ([]plan.Label, error) {
 	if unknown || e.Error != was.err {
 		labels = append(labels, plan.Label{Name: labelError, Value: ErrorGroup(e.Error)})
 	}
+	if expires := expiryMicros(e.ExpiresAt); expires != was.expires {
+		labels = append(labels, plan.Label{Name: plan.LabelExpires, Value: expiryLabel(expires)})
+	}
 	for i, label := range c.Labels {
 		if err := l.label(label); err != nil {
 			return nil, inList("Labels", i, err)

@@ -15,6 +15,7 @@ type versionRow struct {
 	// nothing about that creation.
 	isPossiblyDeleted bool
 	isFleetWork       bool  // see [Store.markFleetWork]
+	hasExpiry         bool  // by its label
 	hasInvalidVersion bool  // the version is not a number, so that no commit can win
 	rollback          error // set if the version is lower than one that was acknowledged
 }

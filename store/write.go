@@ -79,6 +79,7 @@ func (w *Write) Next() *Execution {
 func (w *Write) advance(e *Execution) {
 	e.Version = w.encoded.Version
 	e.base = base{token: w.encoded.Token, definition: w.encoded.Definition, list: w.encoded.List, parent: e.ParentID, err: e.Error, created: w.encoded.Created, moved: w.encoded.Moved}
+	e.base.expires = expiryMicros(e.ExpiresAt)
 }
 
 // PrepareCommit validates and encodes a commit for [Store.Apply]. It does not block. Any error is

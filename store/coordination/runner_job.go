@@ -10,6 +10,7 @@ import (
 
 	"github.com/quorate/quorate/internal/base/cron"
 	"github.com/quorate/quorate/internal/base/retry"
+	"github.com/quorate/quorate/internal/sql/dbclock"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -83,7 +84,7 @@ func (j *job) step(ctx context.Context) (time.Duration, error) {
 		return maxPause, nil
 	}
 	if !due.After(now) {
-		return 0, j.runDueTicks(ctx, clockReading{server: now, local: asked})
+		return 0, j.runDueTicks(ctx, dbclock.Reading{Server: now, Local: asked})
 	}
 	return due.Sub(now), nil
 }
@@ -104,10 +105,10 @@ func (j *job) stall(fired, now time.Time) time.Duration {
 }
 
 // runDueTicks claims and starts the ticks that are due at now, and reports those that were missed.
-func (j *job) runDueTicks(ctx context.Context, now clockReading) error {
-	run := recentTicks(j.ticks, j.last, now.server, max(j.CatchUp, 1))
+func (j *job) runDueTicks(ctx context.Context, now dbclock.Reading) error {
+	run := recentTicks(j.ticks, j.last, now.Server, max(j.CatchUp, 1))
 	missed := Missed{Job: j.schedule.name, After: j.last, Reason: MissedLate, Count: cron.Count(j.ticks, j.last, run[0])}
-	tooLate := j.CatchUp == 0 && now.server.Sub(run[0]) > j.Grace
+	tooLate := j.CatchUp == 0 && now.Server.Sub(run[0]) > j.Grace
 	if tooLate {
 		missed.Count, missed.Last = missed.Count+1, run[0]
 	} else if missed.Count > 0 {
@@ -166,7 +167,7 @@ func outliving(ctx context.Context, by time.Duration) (context.Context, context.
 }
 
 // waitLimit returns how long the tick due may wait for the database.
-func (j *job) waitLimit(due time.Time, now clockReading) time.Duration {
+func (j *job) waitLimit(due time.Time, now dbclock.Reading) time.Duration {
 	if j.CatchUp > 0 {
 		return maxLease
 	}
@@ -193,7 +194,7 @@ func (j *job) busy() bool {
 // start runs a tick that this process has claimed, or reports the tick as missed. held is the job's lock if the caller
 // already has it, and otherwise nil. The context claiming limits the acquisition of the lock, and ctx is the parent of
 // the run's context.
-func (j *job) start(ctx, claiming context.Context, due time.Time, now clockReading, held *Held) {
+func (j *job) start(ctx, claiming context.Context, due time.Time, now dbclock.Reading, held *Held) {
 	if !j.Overlap && (held == nil || !held.Valid()) {
 		var err error
 		switch held, err = j.lockIfIdle(claiming, j.waitLimit(due, now)); {
@@ -208,7 +209,7 @@ func (j *job) start(ctx, claiming context.Context, due time.Time, now clockReadi
 	running, cancel := context.WithCancelCause(ctx)
 	unlock := func() {}
 	if held != nil {
-		nextTick := now.local.Add(j.ticks.Next(due).Sub(now.server))
+		nextTick := now.Local.Add(j.ticks.Next(due).Sub(now.Server))
 		unlock = j.keepLock(ctx, held, nextTick, func() { cancel(ErrLost) })
 	}
 	idle := make(chan struct{})

@@ -114,7 +114,7 @@ type electing struct {
 }
 
 func (e electing) Query(ctx context.Context, level engine.Consistency, stmts []engine.Statement) ([]engine.Result, error) {
-	switch isFirst := stmts[0].SQL == serverMillis && e.reads.Add(1) == 1; {
+	switch isFirst := stmts[0].Name == "clock" && e.reads.Add(1) == 1; {
 	case isFirst && e.isLateToLook:
 		after(5 * time.Second)
 	case isFirst:

@@ -54,6 +54,17 @@ func (p *Purger) Purge(ctx context.Context, db DB, victims []*Victim, share floa
 	return n, err
 }
 
+// Expire is like Purge, for victims that have expired. It does not rest after the deadline.
+func (p *Purger) Expire(ctx context.Context, db DB, victims []*Victim, share float64, deadline time.Time, refused func(*Victim, error)) (int, error) {
+	if len(victims) == 0 {
+		return 0, nil
+	}
+	if err := db.search(ctx, searchOwn(db, victims)...); err != nil {
+		return 0, fmt.Errorf("delete executions: %w", err)
+	}
+	return p.removeAll(ctx, db, victims, deleting, pace{share, deadline}, refused)
+}
+
 // pace is how fast to go: at a share of the database's time, but done by a deadline if it has one.
 type pace struct {
 	share    float64

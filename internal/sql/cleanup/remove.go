@@ -27,6 +27,8 @@ type Victim struct {
 	Receipt string
 	// SparesFailedJobs lets the earlier jobs of its id stay if they have failed.
 	SparesFailedJobs bool
+	// IsExpired lets its due and parked events stay. Its id counts as free already, so they may be meant for a successor.
+	IsExpired bool
 	// Wakes are sent in the same transaction if it is gone, so that no failure can keep its owner from hearing of that.
 	// A second copy of the transaction sends them again.
 	Wakes []plan.Send
@@ -53,7 +55,8 @@ func PlanDeletion(ctx context.Context, db DB, victims []*Victim) (Removal, error
 	for _, v := range victims {
 		v.events, v.spawns, v.tokens = nil, nil, nil // An earlier plan may have found them.
 	}
-	if err := db.search(ctx, append(searchDue(db, victims), searchOwn(db, victims)...)...); err != nil {
+	live := slices.DeleteFunc(slices.Clone(victims), func(v *Victim) bool { return v.IsExpired })
+	if err := db.search(ctx, append(searchDue(db, live), searchOwn(db, victims)...)...); err != nil {
 		return Removal{}, err
 	}
 	return planRemoval(db, victims, deleting), nil
@@ -178,6 +181,7 @@ func planRemoval(db DB, victims []*Victim, extent extent) Removal {
 	received, replies, tokens := rows(deleteReceived), rows(deleteReplies), rows(deleteTokens)
 	marks, unmarks, succeeded := plan.Rows{Text: markSpared}, rows(unmarkSpared), rows(deleteSucceeded)
 	receipts, wakes := rows(storeReceipts), plan.Rows{Text: sendWakesIfGone}
+	unparked := rows(deleteUnparked)
 	var ids []engine.Value
 	victims = slices.SortedFunc(slices.Values(victims), func(v, w *Victim) int { return strings.Compare(v.ID, w.ID) }) // as commits lock them
 	for _, v := range victims {
@@ -187,8 +191,12 @@ func planRemoval(db DB, victims []*Victim, extent extent) Removal {
 		if v.Receipt != "" {
 			receipts.Args = append(receipts.Args, id, engine.Text(v.at()), engine.Text(v.Receipt))
 		}
+		waiting := &events
+		if v.IsExpired {
+			waiting = &unparked
+		}
 		for _, seq := range v.events {
-			events.Args = append(events.Args, seq, id)
+			waiting.Args = append(waiting.Args, seq, id)
 		}
 		if extent == deleting {
 			replies.Args = append(replies.Args, id, id)
@@ -220,7 +228,7 @@ func planRemoval(db DB, victims []*Victim, extent extent) Removal {
 		own := plan.Rows{Text: text[traits.Dialect], Args: ids}
 		stmts = own.Emit(stmts, &traits)
 	}
-	for _, rows := range []*plan.Rows{&events, &spawns, &received, &replies, &tokens, &wakes} {
+	for _, rows := range []*plan.Rows{&events, &unparked, &spawns, &received, &replies, &tokens, &wakes} {
 		stmts = rows.Emit(stmts, &traits)
 	}
 	stmts, sweep := appendTokenSweep(stmts, db, receipts.Len())

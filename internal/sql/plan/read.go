@@ -18,8 +18,8 @@ var (
 		withSingleRow(`SELECT ?1 AS n FROM processed_events p WHERE p.execution_id=?2 AND p.event_id=?3`)
 	// ReadBack reads the versions and tokens that show whether commits were applied.
 	ReadBack = [...]*Text{
-		engine.SQLite:     NewText("look", `SELECT e.id AS id,`+readBackColumns+` FROM executions e WHERE e.id IN ({?})`),
-		engine.PostgreSQL: NewText("look", `WITH w(id) AS (VALUES {(?)}) SELECT e.id AS id,`+readBackColumns+` FROM w JOIN executions e ON e.id`+equalsRowID),
+		engine.SQLite:     NewText("look", `SELECT e.id AS id,`+readBackColumns+expiresColumn(`e.id`)+` FROM executions e WHERE e.id IN ({?})`),
+		engine.PostgreSQL: NewText("look", `WITH w(id) AS (VALUES {(?)}) SELECT e.id AS id,`+readBackColumns+expiresColumn(`w.id COLLATE "C"`)+` FROM w JOIN executions e ON e.id`+equalsRowID),
 	}
 )
 
@@ -27,6 +27,14 @@ const (
 	loadColumns     = `e.version AS version,e.commit_token AS token,e.definition_id AS definition,e.quorate_created AS created,e.quorate_moved AS moved,e.data AS data`
 	readBackColumns = `e.version AS version,e.commit_token AS token,e.quorate_before AS before,e.quorate_created AS created,e.definition_id AS definition`
 )
+
+// LabelExpires is the label that holds an execution's time of expiry. Its value is empty once that has been cleared.
+const LabelExpires = ".expires"
+
+// expiresColumn selects that label. The concatenation keeps the planner from searching the labels by name.
+func expiresColumn(id string) string {
+	return `,(SELECT l.value FROM quorate_labels l WHERE l.execution_id=` + id + ` AND l.name||''='` + LabelExpires + `') AS expires`
+}
 
 // loadForEvent returns the text that finds executions by the given condition on their id.
 func loadForEvent(condition string) *Text {

@@ -55,6 +55,9 @@ func (ex *Executor) ApplyVerdict(v lifecycle.Verdict, e *store.InboxEntry) error
 	case lifecycle.Unreadable:
 		return fault.Permanent(e.Err)
 	case lifecycle.Foreign:
+		if !x.ExpiresAt.IsZero() {
+			return fault.Permanent(errors.New("the id belongs to a record that has an expiry, and such a record takes no events"))
+		}
 		if x.DefinitionID == ex.def.Name {
 			return fault.Permanent(fmt.Errorf("the id belongs to a record, whose definition is also named %q; use another id or name", x.DefinitionID))
 		}

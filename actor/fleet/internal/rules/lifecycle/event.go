@@ -46,13 +46,16 @@ func ForKind[T any](handlers map[string]T, kind string) (h T, ok bool) {
 
 // Owns reports whether events of the definition may change x. They may not change an execution of another definition,
 // nor an application's record that has the name of a job or workflow. Handlers share their executions with typed calls,
-// but do not reuse the id of a record that has finished without them.
+// but do not reuse the id of a record that has finished without them. Nor do they change a record that has an expiry,
+// whose state they would outlive.
 func (r *Rules) Owns(x *store.Execution) bool {
 	switch {
 	case x.DefinitionID != r.Name:
 		return false
 	case x.Version == 0:
 		return true
+	case !x.ExpiresAt.IsZero():
+		return false
 	case r.Job || r.Workflow:
 		return MayHoldWorkOf(r.Name, x)
 	case r.Reuse && x.Status.Finished():

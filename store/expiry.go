@@ -1,0 +1,156 @@
+package store
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"time"
+
+	"github.com/quorate/quorate/internal/base/clock"
+	"github.com/quorate/quorate/internal/base/enginectx"
+	"github.com/quorate/quorate/internal/base/failure"
+	"github.com/quorate/quorate/internal/base/nature"
+	"github.com/quorate/quorate/internal/sql/cleanup"
+	"github.com/quorate/quorate/internal/sql/plan"
+	"github.com/quorate/quorate/store/engine"
+)
+
+// The time of expiry is a field of the document, which earlier releases preserve, and only that field decides. The commit
+// that changes it also sets the label [plan.LabelExpires], by which the sweep finds the execution.
+//
+// A read leaves an expired execution alone. A write that needs its id deletes it first, on condition of its version. So
+// processes whose readings of the clock differ a little never both have the id.
+
+// expiry has what the asynchronous store needs to know about expiry.
+type expiry struct{ s *Store }
+
+// Expiry gives access to the database's clock and to the sweep.
+func (b bridge) Expiry() expiry { return expiry(b) }
+
+// Now returns the database's time. It sends about one request a minute.
+func (x expiry) Now(ctx context.Context) (now time.Time, err error) {
+	if x.s.clock.IsFresh() {
+		return x.s.clock.Last().TimeOfDay(), nil
+	}
+	err = x.s.limited(ctx, func(ctx context.Context) error {
+		now, err = x.s.clock.Now(enginectx.ByIndex.Mark(ctx))
+		return err
+	})
+	return now, err
+}
+
+// HasEnded reports whether a loaded execution has expired. It does not block, because its load has read the clock.
+func (x expiry) HasEnded(e *Execution) bool {
+	return !e.ExpiresAt.IsZero() && !x.s.clock.Last().TimeOfDay().Before(e.ExpiresAt)
+}
+
+// expiryMicros returns the time of expiry in microseconds since 1970, or 0 for none.
+func expiryMicros(t time.Time) int64 {
+	if t.IsZero() {
+		return 0
+	}
+	return max(1, bounded(t).UnixMicro())
+}
+
+// expiryLabel returns the value of the label for a result of expiryMicros. Its byte order is that of the times.
+func expiryLabel(micros int64) string {
+	if micros == 0 {
+		return ""
+	}
+	return fmt.Sprintf("%0*d", editTimeDigits, micros)
+}
+
+// findExpired loads executions, and returns those that have expired as victims. It also returns the ids of all others
+// that exist.
+func (s *Store) findExpired(ctx context.Context, ids []string) (victims []*cleanup.Victim, isLive map[string]bool, failed error) {
+	reads := make([]*Read, len(ids))
+	for i, id := range ids {
+		reads[i] = &Read{kind: readLoad, id: id}
+	}
+	isLive, now := make(map[string]bool), clock.Now(s.eng)
+	s.FetchEach(ctx, reads, func(i int, err error) {
+		switch e := reads[i].exec; {
+		case err == nil && expiry{s}.HasEnded(e):
+			v := victimOf(e, false /* sparesFailedJobs */)
+			if plan.IsYoung(v.Created, now) {
+				v.Receipt = plan.DeletionToken(v.ID, v.Created, now)
+			}
+			v.IsExpired = true
+			victims = append(victims, &v)
+		case err == nil, errors.Is(err, ErrInvalidData):
+			isLive[ids[i]] = true
+		case !errors.Is(err, ErrNotFound):
+			failed = err
+		}
+	})
+	return victims, isLive, failed
+}
+
+// deleteExpired deletes those of some executions that have expired, and returns the ids of the others that exist. The
+// ids must differ.
+func (s *Store) deleteExpired(ctx context.Context, ids []string) (isLive map[string]bool, err error) {
+	victims, isLive, err := s.findExpired(ctx, ids)
+	if err != nil || len(victims) == 0 {
+		return isLive, err
+	}
+	removal, err := cleanup.PlanDeletion(ctx, s.tables(), victims)
+	if err == nil {
+		_, err = s.exec(ctx, removal.Statements)
+	}
+	return isLive, err
+}
+
+// mayHaveLostToExpired reports whether w is the creation of a record whose id may be free, although w has lost. If there
+// is no row, a sweep may have come in between.
+func (w *Write) mayHaveLostToExpired(row versionRow) bool {
+	return w.createsTypedRecord() && !w.reloadsAfterConflict && (row.hasExpiry || row.version == NoVersion)
+}
+
+// mayLeaveExpired reports whether the row that a commit has stored, or has lost to with err, may have expired.
+func mayLeaveExpired(w *Write, err error) bool {
+	if conflict, ok := errors.AsType[*ConflictError](err); ok {
+		return conflict.mayHaveExpired
+	}
+	return err == nil && !w.state.ExpiresAt.IsZero()
+}
+
+// freeIDs deletes the expired executions to which some creations have lost, and returns the creations whose ids are free.
+// It reports the others.
+func (a *applier) freeIDs(creations []*Write, rows versionRows) (toResend []*Write) {
+	if len(creations) == 0 {
+		return nil
+	}
+	isLive, err := a.s.deleteExpired(a.ctx, idsOf(creations))
+	for _, w := range creations {
+		row := rows.get(w.encoded.ID)
+		switch {
+		case err != nil:
+			a.reportBlocked(w, err)
+		case isLive[w.encoded.ID]:
+			a.reportConflict(w, row, nil)
+		default:
+			// The row that is gone may have been that of an unnoticed first copy, which only a tombstone would show.
+			w.encoded.Uncertain = w.encoded.Uncertain || !row.hasExpiry && nature.MayDuplicateRequests(a.s.traits)
+			toResend = append(toResend, w)
+		}
+	}
+	return toResend
+}
+
+// reportBlocked reports a write for which no room could be made. If the deletion has succeeded after all, an unanswered
+// copy of the write may still win.
+func (a *applier) reportBlocked(w *Write, err error) {
+	if w.encoded.Uncertain {
+		a.reportUnknown(w, UnknownError{}, err)
+	} else {
+		a.report(int(w.index), &engine.Error{Op: "commit", Outcome: engine.NotApplied, Err: failure.Why(err)})
+	}
+}
+
+func idsOf(writes []*Write) []string {
+	ids := make([]string, len(writes))
+	for i, w := range writes {
+		ids[i] = w.encoded.ID
+	}
+	return ids
+}

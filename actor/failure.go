@@ -11,8 +11,8 @@ import (
 
 // Failure is a write that did not succeed: see [WithOnFailure].
 type Failure struct {
-	// Op is the operation: "commit", "update", "transact", "remove", "acknowledge", "delete timer",
-	// "append trace", "append", "send", "defer".
+	// Op is the operation: "commit", "update", "transact", "remove", "acknowledge", "fire timer",
+	// "delete timer", "append trace", "append", "send", "defer".
 	Op string
 	// ID identifies the execution or workspace. It is empty for acknowledgements, and can be empty for invalid input.
 	ID string

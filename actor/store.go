@@ -31,6 +31,7 @@ type core struct {
 	scans     readQueueAPI[*scan]
 	updates   *updater
 	watchers  watchers
+	loops     runningLoops
 
 	batchesLists   bool // see database
 	batchesLookups bool // see scan_lookups.go

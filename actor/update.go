@@ -138,6 +138,10 @@ func (u *update) finish(done store.Committed, err error) {
 }
 
 func (u *update) fail(err error) {
+	if u.name == fireOp && isTimerGone(err) { // Processes race for timers, so a loss is no failure.
+		u.resolve(store.Committed{}, err, nil)
+		return
+	}
 	u.updater.failures.report(u.ctx, Failure{Op: u.name, ID: u.firstID, Err: err}, func(err error, unseen *failurePeriod) bool {
 		return u.resolve(store.Committed{}, err, unseen)
 	})

@@ -1,0 +1,107 @@
+package actor
+
+import (
+	"context"
+	"errors"
+	"log/slog"
+	"sync"
+	"time"
+
+	"github.com/quorate/quorate/internal/base/retry"
+	"github.com/quorate/quorate/store"
+)
+
+const (
+	// loopInterval is the pause of a loop that has found no work.
+	loopInterval = 250 * time.Millisecond
+	// maxRetryPause bounds the pause before a timer or a delivery is tried again.
+	maxRetryPause = time.Minute
+)
+
+// retryPause returns the pause after the given number of failures in a row.
+func retryPause(failures int) time.Duration {
+	return min(loopInterval<<min(failures, 10), maxRetryPause)
+}
+
+// runningLoops tracks the calls of RunTimers and Relay, so that Close lets them end before it closes the database.
+type runningLoops struct {
+	mu       sync.Mutex
+	isClosed bool
+	group    sync.WaitGroup
+}
+
+// add counts a loop, and reports whether it may start.
+func (l *runningLoops) add() bool {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	if !l.isClosed {
+		l.group.Add(1)
+	}
+	return !l.isClosed
+}
+
+// wait returns when all loops have ended, or ctx has. The store must be closing.
+func (l *runningLoops) wait(ctx context.Context) {
+	l.mu.Lock()
+	l.isClosed = true
+	l.mu.Unlock()
+	ended := make(chan struct{})
+	go func() {
+		l.group.Wait()
+		close(ended)
+	}()
+	select {
+	case <-ended:
+	case <-ctx.Done():
+	}
+}
+
+// loop is what RunTimers and Relay share.
+type loop struct {
+	log  *slog.Logger
+	stop context.CancelCauseFunc
+
+	nextWarning map[string]time.Time // by message
+}
+
+// runLoop calls run with a context that also ends when the store closes. It returns why the loop has ended.
+func (s *Store) runLoop(ctx context.Context, log *slog.Logger, run func(context.Context, *loop) error) error {
+	if !s.loops.add() {
+		return store.ErrClosed
+	}
+	defer s.loops.group.Done()
+	running, stop := context.WithCancelCause(ctx)
+	defer stop(nil)
+	go func() {
+		select {
+		case <-s.closing:
+			stop(store.ErrClosed)
+		case <-running.Done():
+		}
+	}()
+	err := run(running, &loop{log: log, stop: stop, nextWarning: make(map[string]time.Time)})
+	switch {
+	case ctx.Err() != nil:
+		return retry.Ended(ctx)
+	case running.Err() != nil:
+		return context.Cause(running)
+	}
+	return err
+}
+
+// warn logs a failure, at most once a minute for each message. One that the loop's end has caused is not logged.
+func (l *loop) warn(ctx context.Context, message string, args ...any) {
+	if now := time.Now(); ctx.Err() == nil && !now.Before(l.nextWarning[message]) {
+		l.nextWarning[message] = now.Add(time.Minute)
+		l.log.Warn(message, args...)
+	}
+}
+
+// requestFailed logs the failure of a request that the loop will repeat. It ends the loop if the engine is closed.
+func (l *loop) requestFailed(ctx context.Context, err error) {
+	if errors.Is(err, store.ErrClosed) {
+		l.stop(err)
+		return
+	}
+	l.warn(ctx, "a request to the database failed, and will be repeated", "error", err)
+}

@@ -24,13 +24,12 @@ type service struct {
 	store    *actor.Store
 	invoices *actor.Records[Invoice]
 	counters *actor.Records[Counter]
-	deliver  func(context.Context, store.Event) error
 }
 
-func newService(s *actor.Store, deliver func(context.Context, store.Event) error) *service {
+func newService(s *actor.Store) *service {
 	invoices := actor.RecordsOf[Invoice](s, "invoice")
 	counters := actor.RecordsOf[Counter](s, "counter")
-	return &service{store: s, invoices: invoices, counters: counters, deliver: deliver}
+	return &service{store: s, invoices: invoices, counters: counters}
 }
 
 // create stores an invoice together with its label, its timer and the job that mails it. It returns the invoice's id.
@@ -84,6 +83,31 @@ func (s *service) pay(ctx context.Context, id string) (Invoice, error) {
 		c.Timers = []store.TimerOp{store.CancelTimer("due")}
 		return nil
 	}).Await(ctx)
+}
+
+// markOverdue runs until ctx ends. When an invoice falls due, it puts a reminder into the outbox.
+func (s *service) markOverdue(ctx context.Context) error {
+	return s.invoices.RunTimers(ctx, "due", func(invoice *Invoice, c *store.Commit) error {
+		if invoice.State != "open" {
+			return store.ErrSkip // only removes the timer
+		}
+		invoice.State = "overdue"
+		reminder, err := store.NewEvent("reminder", invoice)
+		c.Emits = []store.Emit{{Target: "reminders", Event: reminder}}
+		return err
+	})
+}
+
+// sendReminders runs until ctx ends, and passes each reminder to send at least once.
+func (s *service) sendReminders(ctx context.Context, send func(context.Context, store.Event) error) error {
+	return s.store.Relay(ctx, "reminders", func(ctx context.Context, page []store.OutboxEntry) error {
+		for _, entry := range page {
+			if err := send(ctx, entry.Event); err != nil {
+				return err
+			}
+		}
+		return nil
+	})
 }
 
 // invoicesOf returns all invoices of a customer.

@@ -40,7 +40,7 @@ func TestRetentionDeletesTheJobAndKeepsTheRecord(t *testing.T) {
 		other := must(actor.New(f.Store().Sync()))
 		defer other.Close(ctx)
 		f.Wait()
-		s := newService(other, nil)
+		s := newService(other)
 		id := must(s.create(ctx, "ann", 1200))
 		f.Advance(time.Minute)
 		jobs := store.ListQuery{DefinitionID: "mail"}
@@ -58,7 +58,7 @@ func TestRetentionDeletesTheJobAndKeepsTheRecord(t *testing.T) {
 func TestTheRecordDeduplicatesItsJob(t *testing.T) {
 	fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {
 		_, mailed := defineMail(f)
-		ctx, s := t.Context(), newService(f.Store(), nil)
+		ctx, s := t.Context(), newService(f.Store())
 		for attempt := range 3 {
 			commit := must(s.invoices.NewCommit(actor.Record[Invoice]{ID: "request-7"}))
 			commit.Sends = mailJob(store.NewID())
@@ -77,7 +77,7 @@ func TestTheRecordDeduplicatesItsJob(t *testing.T) {
 func TestNeitherOnceNorTheIDDeduplicatesTheJob(t *testing.T) {
 	fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {
 		mail, mailed := defineMail(f)
-		ctx, s := t.Context(), newService(f.Store(), nil)
+		ctx, s := t.Context(), newService(f.Store())
 		const job = "mail-7"
 		for range 2 {
 			must(s.invoices.Upsert(ctx, "invoice-7", func(_ *Invoice, c *store.Commit) error {
@@ -102,7 +102,7 @@ func TestNeitherOnceNorTheIDDeduplicatesTheJob(t *testing.T) {
 func TestAJobWithTheIDOfItsRecordIsParked(t *testing.T) {
 	fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {
 		_, mailed := defineMail(f)
-		ctx, s := t.Context(), newService(f.Store(), nil)
+		ctx, s := t.Context(), newService(f.Store())
 		const id = "invoice-7"
 		must(s.invoices.Upsert(ctx, id, func(_ *Invoice, c *store.Commit) error {
 			c.Sends = mailJob(id)
@@ -119,7 +119,7 @@ func TestAJobWithTheIDOfItsRecordIsParked(t *testing.T) {
 func TestAJobWaitsUntilItsTime(t *testing.T) {
 	fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {
 		_, mailed := defineMail(f)
-		ctx, s := t.Context(), newService(f.Store(), nil)
+		ctx, s := t.Context(), newService(f.Store())
 		must(s.invoices.Upsert(ctx, "invoice-7", func(_ *Invoice, c *store.Commit) error {
 			c.Sends = mailJob(store.NewID())
 			c.Sends[0].At = time.Now().Add(time.Hour)

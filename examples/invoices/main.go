@@ -17,7 +17,6 @@ import (
 	"net/http"
 	"os"
 	"os/signal"
-	"time"
 
 	"golang.org/x/sync/errgroup"
 
@@ -47,18 +46,22 @@ func run(ctx context.Context) error {
 		log.Printf("mailed invoice %d to %s", invoice.Number, invoice.Customer)
 		return struct{}{}, nil
 	})
-	s := newService(f.Store(), func(_ context.Context, reminder store.Event) error {
-		log.Printf("sent a reminder of %s", reminder.Data.Raw())
-		return nil
-	})
+	s := newService(f.Store())
 
 	server := &http.Server{Addr: "localhost:8080", Handler: s.routes()}
 	group, ctx := errgroup.WithContext(ctx)
 	group.Go(server.ListenAndServe)
 	group.Go(func() error { return f.Run(ctx) })
+	group.Go(func() error { return s.markOverdue(ctx) })
+	group.Go(func() error { return s.sendReminders(ctx, logReminder) })
 	group.Go(func() error {
-		s.poll(ctx, time.Second)
+		<-ctx.Done()
 		return server.Shutdown(context.WithoutCancel(ctx))
 	})
 	return group.Wait()
+}
+
+func logReminder(_ context.Context, reminder store.Event) error {
+	log.Printf("sent a reminder of %s", reminder.Data.Raw())
+	return nil
 }

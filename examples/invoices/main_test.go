@@ -17,7 +17,6 @@ import (
 
 	"go.uber.org/goleak"
 
-	"github.com/quorate/quorate/actor"
 	"github.com/quorate/quorate/actor/fleet/fleettest"
 	"github.com/quorate/quorate/store"
 )
@@ -31,35 +30,30 @@ func must[T any](v T, err error) T {
 	return v
 }
 
-// recipient stands for the system that gets the messages of the outbox.
-type recipient struct {
-	got []store.Event
-	err error
-}
-
-func (r *recipient) deliver(_ context.Context, e store.Event) error {
-	if r.err == nil {
-		r.got = append(r.got, e)
+// runFor runs a loop for a few seconds of fake time. It would poll all through an Advance.
+func runFor(t *testing.T, loop func(context.Context) error) {
+	ctx, cancel := context.WithTimeout(t.Context(), 5*time.Second)
+	defer cancel()
+	if err := loop(ctx); !errors.Is(err, context.DeadlineExceeded) {
+		t.Error(err)
 	}
-	return r.err
 }
 
 func TestUnpaidInvoiceBecomesOverdue(t *testing.T) {
 	fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {
-		ctx, s := t.Context(), newService(f.Store(), nil)
+		ctx, s := t.Context(), newService(f.Store())
 		id := must(s.create(ctx, "ann", 1200))
 		f.Advance(31 * 24 * time.Hour) // takes milliseconds
-		err := s.fireTimers(ctx)
-		if invoice := must(s.invoices.Load(ctx, id).Await(ctx)).Value; err != nil || invoice.State != "overdue" {
-			t.Errorf("%+v, %v", invoice, err)
+		runFor(t, s.markOverdue)
+		if invoice := must(s.invoices.Load(ctx, id).Await(ctx)).Value; invoice.State != "overdue" {
+			t.Errorf("%+v", invoice)
 		}
 	})
 }
 
 func TestOnlyUnpaidInvoicesGetOneReminder(t *testing.T) {
 	fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {
-		customers := &recipient{}
-		ctx, s := t.Context(), newService(f.Store(), customers.deliver)
+		ctx, s := t.Context(), newService(f.Store())
 		paid := must(s.create(ctx, "ann", 1))
 		must(s.create(ctx, "bob", 2))
 		for range 2 {
@@ -67,59 +61,28 @@ func TestOnlyUnpaidInvoicesGetOneReminder(t *testing.T) {
 				t.Errorf("after a payment: %+v", invoice)
 			}
 		}
-		pollFor := func(d time.Duration) {
-			limited, cancel := context.WithTimeout(ctx, d)
-			defer cancel()
-			s.poll(limited, 24*time.Hour)
+		var sent []store.Event
+		send := func(_ context.Context, reminder store.Event) error {
+			sent = append(sent, reminder)
+			return nil
 		}
-		pollFor(paymentTerm - time.Hour)
-		if len(customers.got) != 0 {
-			t.Fatalf("early reminders: %+v", customers.got)
-		}
-
-		f.Advance(2 * time.Hour)
-		var processes sync.WaitGroup
-		for range 3 {
-			processes.Go(func() {
-				if err := s.fireTimers(ctx); err != nil {
-					t.Error(err)
-				}
-			})
-		}
-		processes.Wait()
-		customers.err = errors.New("unreachable")
-		if err := s.deliverOutbox(ctx); !errors.Is(err, customers.err) {
-			t.Errorf("a failed delivery gave %v", err)
-		}
-		customers.err = nil
-		pollFor(100 * time.Hour)
-		if len(customers.got) != 1 || !strings.Contains(customers.got[0].Data.Raw(), "bob") {
-			t.Errorf("the reminders are %+v", customers.got)
-		}
-	})
-}
-
-func TestTimersThatSkipOrFailDoNotBlockLaterOnes(t *testing.T) {
-	fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {
-		ctx, s := t.Context(), newService(f.Store(), nil)
-		for i := range 300 {
-			commit := must(s.invoices.NewCommit(actor.Record[Invoice]{Value: Invoice{State: "paid"}}))
-			if i%2 == 0 {
-				commit = must(s.counters.NewCommit(actor.Record[Counter]{}))
+		runProcesses := func() {
+			var loops sync.WaitGroup
+			for range 3 {
+				loops.Go(func() { runFor(t, s.markOverdue) })
+				loops.Go(func() { runFor(t, func(ctx context.Context) error { return s.sendReminders(ctx, send) }) })
 			}
-			commit.Timers = []store.TimerOp{store.Schedule("due", time.Now())}
-			must(f.Store().Commit(ctx, commit).Await(ctx))
+			loops.Wait()
 		}
-		id := must(s.create(ctx, "ann", 1))
-		f.Advance(2 * paymentTerm)
-		if err := s.fireTimers(ctx); !errors.Is(err, store.ErrNotFound) {
-			t.Errorf("the timers of counters gave %v", err)
+		f.Advance(paymentTerm - time.Hour)
+		runProcesses()
+		if len(sent) != 0 {
+			t.Fatalf("early reminders: %+v", sent)
 		}
-		if invoice := must(s.invoices.Load(ctx, id).Await(ctx)).Value; invoice.State != "overdue" {
-			t.Errorf("the last timer left %+v", invoice)
-		}
-		if due := must(f.Store().DueTimers(ctx, store.TimerQuery{Limit: 300}).Await(ctx)); len(due) != 150 {
-			t.Errorf("%d timers are due, want only the 150 of counters", len(due))
+		f.Advance(2 * time.Hour)
+		runProcesses()
+		if len(sent) != 1 || !strings.Contains(sent[0].Data.Raw(), "bob") {
+			t.Errorf("the reminders are %+v", sent)
 		}
 	})
 }
@@ -134,7 +97,7 @@ func call(s *service, method, path, ifMatch, body string) *httptest.ResponseReco
 
 func TestConcurrentInvoicesGetDistinctNumbers(t *testing.T) {
 	fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {
-		s := newService(f.Store(), nil)
+		s := newService(f.Store())
 		var clients sync.WaitGroup
 		for client := range 16 {
 			clients.Go(func() {
@@ -164,7 +127,7 @@ func TestConcurrentInvoicesGetDistinctNumbers(t *testing.T) {
 
 func TestOneEditWinsPerETag(t *testing.T) {
 	fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {
-		s := newService(f.Store(), nil)
+		s := newService(f.Store())
 		path := "/invoices/" + must(s.create(t.Context(), "ann", 1))
 		etag := call(s, "GET", path, "", "").Header().Get("ETag")
 		codes := make([]int, 5)

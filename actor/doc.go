@@ -34,8 +34,8 @@
 // # Reading
 //
 // [Store.Load] sees every commit that was acknowledged before the load began. [Store.List] and [Store.Count]
-// find executions by status, definition, label or time. The store does not deliver messages, fire timers or
-// create children itself. Your runtime polls for that work with [Store.PendingOutbox], [Store.DueTimers] and
+// find executions by status, definition, label or time. [Records.RunTimers] fires timers, and [Store.Relay]
+// delivers messages. A runtime of your own can poll for such work with [Store.DueTimers], [Store.PendingOutbox] and
 // [Store.PendingSpawns].
 //
 // # Futures

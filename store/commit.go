@@ -167,7 +167,7 @@ func (c *Commit) Join(next *Commit) {
 }
 
 // Emit is an outgoing event that a commit adds to the outbox. Read it for delivery with
-// [Store.PendingOutbox].
+// actor.Store.Relay or [Store.PendingOutbox].
 type Emit struct {
 	// Target is the optional recipient, usually an execution id. The store does not interpret it.
 	Target string

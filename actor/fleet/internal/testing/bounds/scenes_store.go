@@ -44,6 +44,7 @@ func (w *world) playStore() {
 
 	w.scene("outbox of one target")
 	must(s.PendingOutbox(ctx, store.OutboxQuery{Target: "plain"}))
+	w.playLoops(s)
 
 	w.scene("edits of finished executions")
 	failed := []store.Status{store.StatusFailed}

@@ -3646,6 +3646,12 @@ DELETE FROM outbox WHERE seq IN (?);
 -- ack outbox
 DELETE FROM outbox WHERE seq=?1;
 
+-- ack page
+DELETE
+FROM outbox
+WHERE seq=ANY(CAST(string_to_array(?,',') AS bigint[]))
+  AND seq||':'||encode(convert_to(coalesce(quorate_json(CAST(event AS TEXT),'id'),''),'UTF8'),'hex')=ANY(string_to_array(?,','));
+
 -- ack spawns
 DELETE FROM spawns WHERE seq IN (?);
 
@@ -13569,6 +13575,20 @@ WHERE name>='~fleet/' AND name<'~fleet0' AND deadline_us>?1 AND kind='r';
 -- on call
 SELECT name,value FROM quorate_labels WHERE execution_id=?;
 
+-- outbox page
+SELECT seq,(SELECT CAST(event AS TEXT) FROM outbox o WHERE o.seq=p.seq) AS event,
+  (
+    SELECT seq||':'||encode(convert_to(coalesce(quorate_json(CAST(event AS TEXT),'id'),''),'UTF8'),'hex')
+    FROM outbox o
+    WHERE o.seq=p.seq
+  ) AS mark
+FROM (
+  SELECT seq,sum(size) OVER (ORDER BY seq)-size AS ahead
+  FROM (SELECT seq,octet_length(CAST(event AS TEXT)) AS size FROM outbox WHERE target_id=? AND seq>? ORDER BY seq LIMIT 1000) s
+) p
+WHERE ahead<1048576
+ORDER BY seq;
+
 -- outlines of events
 WITH v(x) AS (VALUES (CAST(? AS BIGINT)))
 SELECT parked AS parked,seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,
@@ -13717,6 +13737,31 @@ SELECT seq AS seq
 FROM quorate_inbox
 WHERE execution_id=? AND name IS NULL AND strpos(event,'"start"')>0 AND due+parked=0 AND definition_id||''=?
 LIMIT ?;
+
+-- poll outbox
+SELECT n,is_own,seq
+FROM (
+  SELECT row_number() OVER (ORDER BY seq) AS n,is_own,seq
+  FROM (SELECT seq,CASE WHEN target_id=? THEN 1 ELSE 0 END AS is_own FROM outbox WHERE seq>? ORDER BY seq LIMIT 1000) w
+) x
+WHERE is_own=1 OR n=1000
+ORDER BY n;
+
+-- poll timers
+SELECT n,is_own,fire_at,execution_id,path
+FROM (
+  SELECT row_number() OVER (ORDER BY fire_at,execution_id,path) AS n,is_own,fire_at,execution_id,path
+  FROM (
+    SELECT fire_at,execution_id,path,
+      CASE WHEN path=? AND (SELECT definition_id FROM executions e WHERE e.id=t.execution_id)=? THEN 1 ELSE 0 END AS is_own
+    FROM timers t
+    WHERE fire_at<=? AND (fire_at,execution_id,path)>(?,?,?)
+    ORDER BY fire_at,execution_id,path
+    LIMIT 1000
+  ) w
+) x
+WHERE is_own=1 OR n=1000
+ORDER BY n;
 
 -- prioritized events
 SELECT seq AS seq,definition_id AS definition,execution_id AS id

@@ -5,8 +5,10 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/quorate/quorate/internal/base/hidden"
+	"github.com/quorate/quorate/internal/sql/keys"
 	"github.com/quorate/quorate/store"
 )
 
@@ -26,6 +28,7 @@ type loadedPage struct {
 type loadedItem struct {
 	id        string
 	listed    *store.Summary // as the list saw it, before the load
+	labels    []store.Label  // those that it must still have when it is loaded
 	execution *store.Execution
 	err       error
 }
@@ -41,8 +44,9 @@ func (s *Store) listAndLoad(ctx context.Context, q store.ListQuery) *Future[load
 		return page
 	})
 	value := &scan{
-		run:   func(ctx context.Context) (any, error) { return s.st.List(ctx, q) },
-		small: s.ifSmall(smallQuery{ListQuery: q}),
+		run:    func(ctx context.Context) (any, error) { return s.st.List(ctx, q) },
+		small:  s.ifSmall(smallQuery{ListQuery: q}),
+		filter: &q,
 	}
 	s.scans.submit(ctx, readKey{listAndLoad, fmt.Sprintf("%#v", q), ""}, s.try, r, value)
 	return &r.Future
@@ -51,32 +55,33 @@ func (s *Store) listAndLoad(ctx context.Context, q store.ListQuery) *Future[load
 // loadPages finishes the scans at the given indexes of ops, whose results are pages of summaries. It loads the
 // executions of all those pages together, at most maxBatch in a request, and replaces each result with a [loadedPage].
 func loadPages(ctx context.Context, st *store.Store, maxBatch int, ops []*readOp[*scan], listed []int, report func(i int, err error)) {
-	var summaries []store.Summary
-	for _, i := range listed {
-		summaries = append(summaries, ops[i].value.result.(store.Page).Items...)
-	}
 	var items []loadedItem
-	for batch := range slices.Chunk(summaries, maxBatch) {
-		items = append(items, loadItems(ctx, st, batch)...)
+	for _, i := range listed {
+		summaries := ops[i].value.result.(store.Page).Items
+		labels := slices.DeleteFunc(slices.Clone(ops[i].value.filter.Labels), isKeyLabel)
+		for k := range summaries {
+			items = append(items, loadedItem{id: summaries[k].ID, listed: &summaries[k], labels: labels})
+		}
+	}
+	for batch := range slices.Chunk(items, maxBatch) {
+		loadItems(ctx, st, batch)
 	}
 	for _, i := range listed {
 		page := ops[i].value.result.(store.Page)
-		loaded, err := newLoadedPage(page, items[:len(page.Items)])
+		loaded, err := newLoadedPage(ops[i].value.filter, page, items[:len(page.Items)])
 		items = items[len(page.Items):]
 		ops[i].value.result = loaded
 		report(i, err)
 	}
 }
 
-// loadItems returns an item for each summary.
-func loadItems(ctx context.Context, st *store.Store, summaries []store.Summary) []loadedItem {
-	items := make([]loadedItem, len(summaries))
-	reads := make([]*store.Read, 0, len(summaries))
-	itemOfRead := make([]*loadedItem, 0, len(summaries))
-	for i := range summaries {
+// loadItems sets the execution or the error of each item.
+func loadItems(ctx context.Context, st *store.Store, items []loadedItem) {
+	reads := make([]*store.Read, 0, len(items))
+	itemOfRead := make([]*loadedItem, 0, len(items))
+	for i := range items {
 		item := &items[i]
-		item.id, item.listed = summaries[i].ID, &summaries[i]
-		read, err := st.PrepareLoad(item.id)
+		read, err := hidden.Of(st).PrepareLoadLabelled(item.id, item.labels)
 		if err != nil { // A program with other limits has stored this id.
 			item.err = &store.InvalidDataError{ID: item.id, Reason: err.Error()}
 			continue
@@ -91,19 +96,16 @@ func loadItems(ctx context.Context, st *store.Store, summaries []store.Summary) 
 		}
 		itemOfRead[i].err = err
 	})
-	return items
 }
 
 // newLoadedPage combines a page with the item for each of its summaries. Invalid data fails only its own item, and any
 // other error fails the page.
-func newLoadedPage(page store.Page, items []loadedItem) (loadedPage, error) {
+func newLoadedPage(q *store.ListQuery, page store.Page, items []loadedItem) (loadedPage, error) {
 	loaded := loadedPage{items: make([]loadedItem, 0, len(items)), next: page.Next}
-	for i, item := range items {
-		isDeleted := errors.Is(item.err, store.ErrNotFound)
-		isReplaced := item.err == nil && item.execution.DefinitionID != page.Items[i].DefinitionID
+	for _, item := range items {
 		switch {
-		case isDeleted, isReplaced:
-		case item.err == nil && isFleetWork(item.execution):
+		case errors.Is(item.err, store.ErrNotFound): // It was deleted, or has lost a label.
+		case item.err == nil && (!stillMatches(item.execution, q) || isFleetWork(item.execution)):
 		case item.err == nil, errors.Is(item.err, store.ErrInvalidData):
 			loaded.items = append(loaded.items, item)
 		default:
@@ -111,4 +113,17 @@ func newLoadedPage(page store.Page, items []loadedItem) (loadedPage, error) {
 		}
 	}
 	return loaded, nil
+}
+
+func isKeyLabel(l store.Label) bool { return strings.HasPrefix(l.Name, keys.LabelPrefix) }
+
+// stillMatches reports whether an execution that a list has found has the definition, status and keys that it selects.
+func stillMatches(e *store.Execution, q *store.ListQuery) bool {
+	for _, l := range q.Labels {
+		name, isKey := strings.CutPrefix(l.Name, keys.LabelPrefix)
+		if isKey && keyIn(e, keys.Field{Definition: q.DefinitionID, Name: name}) != l.Value {
+			return false
+		}
+	}
+	return e.DefinitionID == q.DefinitionID && (q.Status == nil || slices.Contains(q.Status, e.Status))
 }

@@ -19,10 +19,11 @@ func newReadSet(n int) *readSet {
 	return &readSet{reads: make([]*store.Read, n), errs: make([]error, n)}
 }
 
-// failure returns the first error that is not about one execution's row.
+// failure returns the first error that is not about one execution's row, or one field.
 func (set *readSet) failure() error {
 	for _, err := range set.errs {
-		if err != nil && !errors.Is(err, store.ErrNotFound) && !errors.Is(err, store.ErrInvalidData) && !errors.Is(err, store.ErrRolledBack) {
+		isOwn := errors.Is(err, store.ErrNotFound) || errors.Is(err, store.ErrInvalidData) || errors.Is(err, store.ErrRolledBack) || errors.Is(err, store.ErrSchema)
+		if err != nil && !isOwn {
 			return err
 		}
 	}

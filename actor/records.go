@@ -178,8 +178,8 @@ func (r *Records[T]) Delete(ctx context.Context, record Record[T]) error {
 // batched like [Store.List], and returns the same errors.
 //
 // A page usually takes two requests: one finds the ids, and one loads the records. A record that changes in between is
-// returned in its new state, even if it no longer matches q. One that is deleted in between is left out, so a page can be
-// short although it is not the last. q.Consistency applies only to the first request.
+// returned in its new state, if that has the keys, labels and status that q selects. Otherwise it is left out, like one that
+// is deleted, so a page can be short although it is not the last. q.Consistency applies only to the first request.
 //
 // If some records cannot be decoded, List returns the page without them, together with an error that wraps a
 // [*store.InvalidDataError] for each.

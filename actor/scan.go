@@ -14,6 +14,7 @@ type scan struct {
 	run      func(context.Context) (any, error) // sends the scan in a request of its own
 	small    *smallQuery                        // nil unless the scan is a list or a count that may be batched
 	isLookup bool                               // see scan_lookups.go
+	filter   *store.ListQuery                   // of a scan that also loads
 	result   any
 }
 

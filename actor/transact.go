@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/internal/base/hidden"
+	"github.com/quorate/quorate/internal/sql/keys"
 	"github.com/quorate/quorate/store"
 )
 
@@ -56,7 +57,7 @@ func withoutResult(f *UpdateFuture) *DoneFuture {
 }
 
 func tooManyIDs() error {
-	const reason = "asks for more than %d ids; if its function makes new ids, make them before the call of Transact"
+	const reason = "asks for more than %d ids or keys; if its function makes new ids, make them before the call of Transact"
 	return &store.InvalidError{Field: "transaction", Reason: fmt.Sprintf(reason, maxTransactionIDs), TooLarge: true}
 }
 
@@ -75,8 +76,10 @@ type Tx struct {
 	now           time.Time // by the database's clock; zero until the run meets an expiry
 	hasMetExpired bool      // the run is discarded: see expiry.go
 
-	missing []string // the ids that it has asked for, and that are not loaded
-	err     error    // fails the transaction, whatever its function returns
+	absentKeys  []keys.Key // those that it has found without a holder
+	missingKeys []keys.Key // those that it has asked for, and that are not loaded
+	missing     []string   // the ids that it has asked for, and that are not loaded
+	err         error      // fails the transaction, whatever its function returns
 
 	// Most runs change one record, and need no further allocation for that.
 	firstView   view
@@ -262,8 +265,9 @@ func (tx *Tx) change(id string, creates bool, fn func(*store.Commit) error) erro
 	if e.name != "" {
 		tx.events[e] = true
 	}
-	v.state, v.hasTrace = w.Next(), v.hasTrace || c.Trace != nil
-	tx.changes = append(tx.changes, tx.describe(v, c, w))
+	ch := tx.describe(v, c, w)
+	v.state, v.hasTrace = ch.state, v.hasTrace || c.Trace != nil
+	tx.changes = append(tx.changes, ch)
 	if hasExpired, err := tx.hasExpired(v.state); err != nil || !hasExpired {
 		return err
 	}
@@ -306,11 +310,13 @@ func (tx *Tx) prepare(c *store.Commit) (*store.Write, error) {
 
 func (tx *Tx) describe(v *view, c *store.Commit, w *store.Write) change {
 	st := hidden.Of(tx.owner.updater.core.st)
-	ch := change{record: v.record, write: w, state: v.state, hasSessionSQL: st.HasSessionSQL(c), needsOwnTransaction: st.NeedsOwnTransaction(c)}
+	needsOwnTransaction, hasEarlierJob := st.Exclusive(c)
+	ch := change{record: v.record, write: w, state: w.Next(), hasSessionSQL: st.HasSessionSQL(c), needsOwnTransaction: needsOwnTransaction}
 	ch.hasSideEffects = len(c.Emits)+len(c.Timers)+len(c.Spawns)+len(c.Sends)+len(c.Children)+len(c.Replies) > 0
 	ch.consumes = len(c.Fires)+len(c.Takes) > 0
 	ch.touchesInputs = ch.consumes || len(c.Timers) > 0
-	ch.isLast = c.Trace != nil || st.HasEarlierJob(c) || ch.needsOwnTransaction // A commit has room for only one of each.
+	ch.isLast = c.Trace != nil || hasEarlierJob || needsOwnTransaction // A commit has room for only one of each.
+	ch.isLast = ch.isLast || tx.changesUniqueField(v.state, ch.state)
 	return ch
 }
 
@@ -322,7 +328,7 @@ func (tx *Tx) remove(v *view) error {
 	if err != nil {
 		return err
 	}
+	tx.changes = append(tx.changes, change{record: v.record, write: w, isLast: tx.changesUniqueField(v.state, nil)})
 	v.state, v.isRemoved = nil, true
-	tx.changes = append(tx.changes, change{record: v.record, write: w})
 	return nil
 }

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/internal/base/overload"
+	"github.com/quorate/quorate/internal/sql/keys"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -83,9 +84,10 @@ type update struct {
 	timer    *time.Timer       // for the time limit: see update_limit.go
 
 	// These are written only while the update is not queued.
-	ids      []string // the executions to load before fn runs
-	conflict error    // the latest conflict
-	lastRead []*view  // of the latest run that has asked for further executions
+	ids      []string   // the executions to load before fn runs
+	keys     []keys.Key // whose holders to read with them
+	conflict error      // the latest conflict
+	lastRead []*view    // of the latest run that has asked for further executions
 
 	// guarded by updater.mu
 	owner         *owner

@@ -6,6 +6,7 @@ import (
 	"runtime/debug"
 
 	"github.com/quorate/quorate/internal/base/hidden"
+	"github.com/quorate/quorate/internal/sql/keys"
 	"github.com/quorate/quorate/store"
 )
 
@@ -20,11 +21,12 @@ const (
 
 // group is a series of updates that are stored together.
 type group struct {
-	results  []updateResult
-	changers int            // how many of the updates have made changes
-	changes  []*store.Write // in the order in which they were made
-	records  []*record      // those that the updates have read, in the order of their first use
-	pending  map[*record]pendingRecord
+	results    []updateResult
+	changers   int            // how many of the updates have made changes
+	changes    []*store.Write // in the order in which they were made
+	records    []*record      // those that the updates have read, in the order of their first use
+	pending    map[*record]pendingRecord
+	absentKeys []keys.Key // those that the updates have found without a holder
 	// events holds each ProcessedEvent that a function has set. It is true if the group records that event.
 	events map[event]bool
 
@@ -76,7 +78,8 @@ func (o *owner) buildGroup() {
 		tx := newTx(o, u)
 		err := tx.run()
 		switch {
-		case len(tx.missing) > 0:
+		case len(tx.missing)+len(tx.missingKeys) > 0:
+			u.keys = append(u.keys, tx.missingKeys...)
 			o.updater.readmit(u, tx.nextIDs())
 		case tx.hasMetExpired:
 			g.blocked = u
@@ -116,6 +119,7 @@ func (g *group) admits(tx *Tx) bool {
 func (g *group) add(tx *Tx, err error) {
 	result := updateResult{u: tx.u, err: err, firstChange: len(g.changes), hasChanges: err == nil && len(tx.changes) > 0, fires: tx.skippedFires}
 	g.results = append(g.results, result)
+	g.absentKeys = append(g.absentKeys, tx.absentKeys...)
 	for _, v := range tx.views {
 		if _, isRead := g.pending[v.record]; !isRead {
 			g.records = append(g.records, v.record)

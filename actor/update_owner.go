@@ -8,6 +8,7 @@ import (
 	"github.com/cenkalti/backoff/v4"
 
 	"github.com/quorate/quorate/internal/base/retry"
+	"github.com/quorate/quorate/internal/sql/keys"
 	"github.com/quorate/quorate/internal/sql/rivals"
 	"github.com/quorate/quorate/store"
 )
@@ -38,9 +39,10 @@ type owner struct {
 	pauseEnds            time.Time // when the latest pause for rivals ends
 	pauseTimer           *time.Timer
 
-	records    map[string]*record // what the next group builds on, or nil if that must be loaded
-	asOf       int                // the number of the last update admitted before all records were known to be current
-	isRecorded map[event]bool     // what checkEvents has found out about these records
+	records    map[string]*record  // what the next group builds on, or nil if that must be loaded
+	holders    map[keys.Key]holder // from the same snapshot as records
+	asOf       int                 // the number of the last update admitted before all records were known to be current
+	isRecorded map[event]bool      // what checkEvents has found out about these records
 	group      *group
 	calling    *update // the update whose function is running
 
@@ -92,11 +94,11 @@ func (o *owner) run() {
 }
 
 func (o *owner) hasLoaded(u *update) bool {
-	return o.records != nil && !slices.ContainsFunc(u.ids, func(id string) bool { return o.records[id] == nil })
+	return o.records != nil && !slices.ContainsFunc(u.ids, func(id string) bool { return o.records[id] == nil }) && !slices.ContainsFunc(u.keys, o.lacksKey)
 }
 
 // forget makes the next group load its executions.
-func (o *owner) forget() { o.records, o.isRecorded = nil, nil }
+func (o *owner) forget() { o.records, o.holders, o.isRecorded = nil, nil, nil }
 
 // finishUnchanged finishes a group without changes. Updates that were admitted after the records were read may have
 // missed another writer's commit, so they run again.
@@ -133,6 +135,7 @@ func (o *owner) commit() {
 	case isGoneUnclear && !o.checkEvents():
 	case isGoneUnclear && !g.consumes: // Nothing can be gone, so an absent execution has existed for a moment.
 		o.retryAfterConflict(store.ErrConflict)
+	case errors.Is(err, store.ErrTaken) && !o.checkEvents(): // A repeat is reported as that, whatever its change.
 	case isConflict(err):
 		o.retryAfterConflict(err)
 	case g.changers > 1 && mayBeCausedByChange(err):
@@ -158,7 +161,7 @@ func (o *owner) finishCommitted(results []store.Committed) {
 	for r, p := range g.pending {
 		r.stored = p.state
 	}
-	o.isRecorded = nil
+	o.holders, o.isRecorded = nil, nil
 	o.groupLimit = min(2*o.groupLimit, maxGroup)
 	o.backoff.Reset()
 	for _, r := range g.results { // Those without changes count too, because they saw the current state.

@@ -8,21 +8,23 @@ import (
 
 	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/internal/base/overload"
+	"github.com/quorate/quorate/internal/sql/keys"
 	"github.com/quorate/quorate/store"
 )
 
-// load reads executions from one snapshot into o.records, and reports whether it succeeded. An error fails the updates
+// load reads executions and keys from one snapshot, and reports whether it succeeded. An error fails the updates
 // up to the given number, which need those executions.
 func (o *owner) load(ids []string, upTo int) bool {
 	asOf := o.lastAdmitted()
 	o.awaitEarlierWrites(ids)
 	o.forget()
-	records, err := o.readRecords(ids)
+	wanted := o.nextKeys(upTo)
+	err := o.readRecords(ids, wanted)
 	if err == nil {
-		o.records, o.asOf = records, asOf
+		o.asOf = asOf
 		return true
 	}
-	if isDivisible := len(ids) > 1 && o.groupLimit > 1; isDivisible && errors.Is(err, store.ErrTooLarge) {
+	if isDivisible := len(ids)+len(wanted) > 1 && o.groupLimit > 1; isDivisible && errors.Is(err, store.ErrTooLarge) {
 		o.groupLimit /= 2
 		return false
 	}
@@ -32,26 +34,31 @@ func (o *owner) load(ids []string, upTo int) bool {
 	return false
 }
 
-func (o *owner) readRecords(ids []string) (map[string]*record, error) {
-	records := make(map[string]*record, len(ids))
-	if len(ids) == 0 {
-		return records, nil
-	}
-	set := newReadSet(len(ids))
+func (o *owner) readRecords(ids []string, wanted []keys.Key) error {
+	st, set := o.updater.core.st, newReadSet(len(ids)+len(wanted))
 	for i, id := range ids {
-		set.reads[i], _ = o.updater.core.st.PrepareLoad(id) // The ids have been checked.
+		set.reads[i], _ = st.PrepareLoad(id) // The ids and keys have been checked.
 	}
-	if err := o.read(readKey{load, strings.Join(ids, "\x00"), ""}, set); err != nil {
-		return nil, err
+	var names []string
+	for i, k := range wanted {
+		set.reads[len(ids)+i], _ = hidden.Of(st).PrepareLoadBy(k)
+		names = append(names, k.Field.String(), k.Value)
 	}
+	if len(set.reads) > 0 {
+		if err := o.read(readKey{load, strings.Join(ids, "\x00"), strings.Join(names, "\x00")}, set); err != nil {
+			return err
+		}
+	}
+	o.holders = o.holdersOf(wanted, set.reads[len(ids):], set.errs[len(ids):])
+	o.records = make(map[string]*record, len(ids))
 	for i, id := range ids {
 		r := &record{id: id, stored: set.reads[i].Loaded().Execution, err: set.errs[i]}
 		if errors.Is(r.err, store.ErrNotFound) {
 			r.err = nil // One of the updates may create it.
 		}
-		records[id] = r
+		o.records[id] = r
 	}
-	return records, nil
+	return nil
 }
 
 // read performs a set of reads, and waits for their results. A single read joins the store's loads.
@@ -143,7 +150,7 @@ func (o *owner) send(g *group) ([]store.Committed, error) {
 		}
 		ids = append(ids, r.id)
 	}
-	w, err := hidden.Of(c.st).PrepareJoint(read, g.changes, removed)
+	w, err := hidden.Of(c.st).PrepareJoint(read, g.changes, removed, g.conditionsOnKeys()...)
 	if err != nil {
 		return nil, err
 	}

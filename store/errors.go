@@ -85,11 +85,16 @@ func (e *ConflictError) Is(target error) bool {
 	return target == ErrConflict || e.gone && target == ErrGone
 }
 
-// NotFoundError reports that no execution has the given id. It matches [ErrNotFound].
+// NotFoundError reports that no execution has the given id. It matches [ErrNotFound]. ID is empty after a lookup by a key.
 type NotFoundError struct{ ID string }
 
 // Error returns a message with the id of the missing execution.
-func (e *NotFoundError) Error() string { return fmt.Sprintf("execution %q: not found", e.ID) }
+func (e *NotFoundError) Error() string {
+	if e.ID == "" {
+		return "record with this key: not found"
+	}
+	return fmt.Sprintf("execution %q: not found", e.ID)
+}
 
 // Is reports whether target is ErrNotFound.
 func (e *NotFoundError) Is(target error) bool { return target == ErrNotFound }

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/quorate/quorate/internal/sql/plan"
+	"github.com/quorate/quorate/internal/sql/query"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -18,6 +19,13 @@ func (s *Store) fetchOnce(reads []*Read, q fetchQuery, report func(i int, err er
 	}
 	request := s.newFetchRequest(reads, q.mayBeStale)
 	results, err := q.run(request.statements(&s.traits))
+	if byKey := &request.byKind[readByKey]; len(byKey.Args) > 0 && lacksKeyTables(err) {
+		// The reads by key then get no row, as for any field that was not declared. The other reads must not fail.
+		*byKey, err = plan.Rows{}, nil
+		if stmts := request.statements(&s.traits); len(stmts) > 0 {
+			results, err = q.run(stmts)
+		}
+	}
 	if err == nil {
 		err = request.decodeResults(results)
 	}
@@ -39,15 +47,17 @@ func (s *Store) fetchOnce(reads []*Read, q fetchQuery, report func(i int, err er
 		if err == nil && r.exec != nil {
 			err = s.checkLoadedVersion(r)
 		}
-		isMissing := r.kind == readLoad && r.exec == nil
+		isMissing := r.exec == nil && r.kind != readLoadForEvent && r.kind != readIsProcessed
 		switch {
 		case err != nil:
 			report(i, err)
+		case r.kind == readByKey && !r.isUnique:
+			report(i, undeclared(r.key.Field, "EnsureUnique"))
 		case r.withheldSize > 0 && q.withholds:
 			large = append(large, largeValue{int64(i), r.withheldSize})
 		case r.withheldSize > 0:
 			report(i, &engine.Error{Op: "query", Outcome: engine.NotApplied, Reason: engine.ErrProtocol, Err: errors.New("the answer lacks the execution's data")})
-		case isMissing && request.hasUnrequestedID:
+		case isMissing && r.kind == readLoad && request.hasUnrequestedID:
 			// A table that another service created may compare ids differently, for example ignoring case.
 			report(i, &InvalidDataError{ID: r.id, Reason: "the id in the row is another text, or none; check the type and collation of the id column"})
 		case isMissing:
@@ -88,7 +98,15 @@ func (s *Store) newFetchRequest(reads []*Read, mayBeStale bool) fetchRequest {
 	f.byKind[readLoad].Text = plan.Load[s.traits.Dialect]
 	f.byKind[readLoadForEvent].Text = plan.LoadForEvent[s.traits.Dialect]
 	f.byKind[readIsProcessed].Text = plan.IsProcessed
+	f.byKind[readLabelled].Text = plan.LoadLabelled[s.traits.Dialect]
+	f.byKind[readByKey].Text = plan.LoadByKey[s.traits.Dialect]
 	for i, r := range reads {
+		rows := &f.byKind[r.kind]
+		if k := r.key; k != nil {
+			*r = Read{kind: r.kind, key: k}
+			rows.Args = append(rows.Args, engine.Int(int64(i)), engine.Text(k.Field.Definition), engine.Text(k.Field.Name), query.Bound(k.Value))
+			continue
+		}
 		*r = Read{kind: r.kind, id: r.id, event: r.event}
 		if r.kind != readIsProcessed && !mayBeStale {
 			r.knownBefore = s.versions.lookup(r.id)
@@ -97,7 +115,6 @@ func (s *Store) newFetchRequest(reads []*Read, mayBeStale bool) fetchRequest {
 			f.loadsByID = append(f.loadsByID, i)
 			continue
 		}
-		rows := &f.byKind[r.kind]
 		rows.Args = append(rows.Args, engine.Int(int64(i)), engine.Text(r.id), engine.Text(r.event))
 	}
 
@@ -131,7 +148,7 @@ func (f *fetchRequest) decodeResults(results []engine.Result) error {
 			if kind == readLoad {
 				err = f.decodeLoads(&results[rows.First+i])
 			} else {
-				err = f.decodeEventReads(kind, &results[rows.First+i])
+				err = f.decodeNumbered(kind, &results[rows.First+i])
 			}
 			if err != nil {
 				return err
@@ -151,6 +168,7 @@ const (
 	fetchedCreated
 	fetchedMoved
 	fetchedProcessed
+	fetchedID = fetchedProcessed
 )
 
 // decodeLoads matches rows to plain loads by their ids.
@@ -181,11 +199,16 @@ func (f *fetchRequest) decodeLoads(res *engine.Result) error {
 	return nil
 }
 
-// decodeEventReads matches rows to the reads that name an event. The column n has the read's index.
-func (f *fetchRequest) decodeEventReads(kind readKind, res *engine.Result) error {
-	names := []string{"n", "version", "token", "data", "definition", "created", "moved", "processed"}
-	if kind == readIsProcessed {
+// decodeNumbered matches rows to the other reads. The column n has the read's index.
+func (f *fetchRequest) decodeNumbered(kind readKind, res *engine.Result) error {
+	names := []string{"n", "version", "token", "data", "definition", "created", "moved"}
+	switch kind {
+	case readIsProcessed:
 		names = names[:1]
+	case readLoadForEvent:
+		names = append(names, "processed")
+	case readByKey:
+		names = append(names, "id")
 	}
 	cols, err := columns(res, names...)
 	if err != nil {
@@ -203,12 +226,18 @@ func (f *fetchRequest) decodeEventReads(kind readKind, res *engine.Result) error
 			r.processed = true // Only processed events have a row.
 			continue
 		}
+		if kind == readByKey {
+			r.isUnique = true
+			if r.id, ok = row[cols[fetchedID]].Bytes(); !ok {
+				continue
+			}
+		}
 		if err := r.decodeRow(row, &cols, withheldSize(row, withheld)); err != nil {
 			f.failRead(int(index), err)
-			continue
+		} else if kind == readLoadForEvent {
+			processed, _ := row[cols[fetchedProcessed]].Int()
+			r.processed = processed != 0
 		}
-		processed, _ := row[cols[fetchedProcessed]].Int()
-		r.processed = processed != 0
 	}
 	return nil
 }

@@ -37,12 +37,13 @@ type share struct {
 // PrepareJoint merges changes into one write, and takes them over. Each is a commit that was built on [Write.Next] of the
 // previous change of its execution, if there is one. The write conflicts unless all executions in read are unchanged.
 // These include the changed ones, and one with version 0 must be absent. It deletes the executions with the ids in
-// removed, each of which needs a change.
-func (b bridge) PrepareJoint(read []*Execution, changes []*Write, removed []string) (*Write, error) {
-	if len(read) == 1 && len(changes) == 1 && len(removed) == 0 && !plan.NeedsSendTokens(&b.s.traits) {
+// removed, each of which needs a change. It also conflicts if a record has one of the absent keys.
+func (b bridge) PrepareJoint(read []*Execution, changes []*Write, removed []string, absentKeys ...plan.AbsentKey) (*Write, error) {
+	if len(read) == 1 && len(changes) == 1 && len(removed)+len(absentKeys) == 0 && !plan.NeedsSendTokens(&b.s.traits) {
 		return changes[0], nil
 	}
 	j := &joint{shares: make([]share, len(changes)), attempts: new(attempts)}
+	j.AbsentKeys = absentKeys
 	commits := make(map[string]*Write, len(read))
 	for _, w := range changes {
 		commits[w.encoded.ID] = w
@@ -249,6 +250,7 @@ func (r SeqRange) part(from, n int) SeqRange {
 // cloneFor returns a copy of the joint for a copy of its head. The copies share their attempts.
 func (j *joint) cloneFor(head *plan.Write) *joint {
 	second := &joint{attempts: j.attempts}
+	second.AbsentKeys = j.AbsentKeys
 	for _, w := range j.expected {
 		clone := head
 		if w != j.Commits[0] {

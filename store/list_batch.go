@@ -5,6 +5,7 @@ import (
 	"fmt"
 
 	"github.com/quorate/quorate/internal/base/enginectx"
+	"github.com/quorate/quorate/internal/sql/keys"
 	"github.com/quorate/quorate/internal/sql/query"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -15,11 +16,13 @@ func (s *Store) listAndCount(ctx context.Context, level Consistency, lists, coun
 	pages, totals := make([]listedPage, len(lists)), make([]Count, len(counts))
 	var stmts []engine.Statement
 	var decoders []func(engine.Result) error // one for each statement
+	var fields []keys.Field
 	for i := range lists {
 		l, err := s.newListBuilder(&lists[i], defaultPageSize)
 		if err != nil {
 			return nil, nil, err
 		}
+		fields = append(fields, l.keyFields()...)
 		parts := l.parts()
 		if len(parts) > 1 {
 			if pages[i], err = s.listParts(ctx, level, l, parts); err != nil {
@@ -39,6 +42,7 @@ func (s *Store) listAndCount(ctx context.Context, level Consistency, lists, coun
 		if err != nil {
 			return nil, nil, err
 		}
+		fields = append(fields, l.keyFields()...)
 		sum := 0
 		for _, part := range l.parts() {
 			stmts = append(stmts, part.countStatement())
@@ -53,7 +57,7 @@ func (s *Store) listAndCount(ctx context.Context, level Consistency, lists, coun
 		return pages, totals, nil
 	}
 
-	results, err := s.query(ctx, level, stmts)
+	results, err := s.queryByKeys(ctx, level, stmts, fields)
 	if err != nil {
 		return nil, nil, fmt.Errorf("%s: %w", stmts[0].Name, err)
 	}

@@ -24,14 +24,14 @@ func (l *listBuilder) fromLabelsOnPostgres() {
 		if i > 0 {
 			l.add(" UNION ALL ")
 		}
-		l.add("(SELECT l.name,l.execution_id FROM quorate_labels l"+query.NoSort+" WHERE l.name=ANY(ARRAY[?]) AND l.value=? ORDER BY "+labelOrder+")",
-			engine.Text(first.Name), value)
+		l.addName("(SELECT l.name,l.execution_id FROM "+l.tableOf(first)+" l"+query.NoSort+" WHERE l.name=ANY(ARRAY[", first)
+		l.add("]) AND l.value=? ORDER BY "+labelOrder+")", value)
 	}
 	l.add(") l CROSS JOIN LATERAL (SELECT * FROM executions x WHERE " + l.inByteOrder("x.id") + "=l.execution_id OFFSET 0) e WHERE true")
 	for _, label := range l.labels[1:] {
 		values := l.valuesOf(label)
-		l.add(" AND (SELECT o.value FROM quorate_labels o WHERE o.execution_id=l.execution_id AND o.name||''=?)", engine.Text(label.Name))
-		l.add(" IN ("+query.Marks(len(values))+")", values...)
+		l.addName(" AND (SELECT o.value FROM "+l.tableOf(label)+" o WHERE o.execution_id=l.execution_id AND o.name||''=", label)
+		l.add(") IN ("+query.Marks(len(values))+")", values...)
 	}
 }
 

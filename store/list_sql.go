@@ -46,7 +46,11 @@ func (s *Store) newListBuilder(q *ListQuery, defaultLimit int) (*listBuilder, er
 		return nil, err
 	}
 	for i, label := range q.Labels {
-		if err := s.limits.label(label); err != nil {
+		if k, isKey := l.keyOf(label); isKey {
+			if err := k.Check(); err != nil {
+				return nil, err
+			}
+		} else if err := s.limits.label(label); err != nil {
 			return nil, inList("Labels", i, err)
 		}
 		if label.Value == "" {
@@ -191,10 +195,10 @@ func (l *listBuilder) addFrom(limit engine.Value) {
 // fromLabels appends a FROM clause for SQLite. It yields the executions that have all labels as e, and the row of the
 // first label as l.
 func (l *listBuilder) fromLabels() {
-	l.add(" FROM quorate_labels l CROSS JOIN executions e WHERE e.id=l.execution_id")
+	l.add(" FROM " + l.tableOf(l.labels[0]) + " l CROSS JOIN executions e WHERE e.id=l.execution_id")
 	l.addLabelCondition("l", l.labels[0])
 	for _, label := range l.labels[1:] {
-		l.add(" AND EXISTS(SELECT 1 FROM quorate_labels o WHERE o.execution_id=l.execution_id")
+		l.add(" AND EXISTS(SELECT 1 FROM " + l.tableOf(label) + " o WHERE o.execution_id=l.execution_id")
 		l.addLabelCondition("o", label)
 		l.add(")")
 	}
@@ -202,11 +206,11 @@ func (l *listBuilder) fromLabels() {
 
 // addLabelCondition appends the condition on a row of quorate_labels.
 func (l *listBuilder) addLabelCondition(table string, label Label) {
-	l.add(" AND "+table+".name=? AND "+table+".value", engine.Text(label.Name))
+	l.addName(" AND "+table+".name=", label)
 	if values := l.valuesOf(label); len(values) > 1 {
-		l.add(" IN (?,?)", values...)
+		l.add(" AND "+table+".value IN (?,?)", values...)
 	} else {
-		l.add("=?", values...)
+		l.addID(" AND "+table+".value=", label.Value)
 	}
 }
 
@@ -293,7 +297,7 @@ func (l *listBuilder) addPrefixConditions(table string) {
 	}
 }
 
-// addID appends sql, and an id as a parameter.
+// addID appends sql, and an id or a key as a parameter.
 func (l *listBuilder) addID(sql, id string) {
 	if l.dialect == engine.SQLite && names.IsBlobLiteral(id) {
 		// rqlite would bind this id as a blob, so it is sent with an extra character that substr removes.

@@ -106,6 +106,7 @@ const (
 	reportUnknown    writeStep = "report that the outcome is unknown"
 	readBackWrite    writeStep = "read back"
 	resendWrite      writeStep = "resend after a pause"
+	releaseKeys      writeStep = "resend, and let its records give up their keys first"
 )
 
 // afterNotApplied returns the next step for a write whose latest request was not applied, for the given reason. The
@@ -116,6 +117,11 @@ func afterNotApplied(w *Write, reason error, isExpired bool) writeStep {
 	case w.encoded.Uncertain && isTemporary && !isExpired:
 		return resendWrite
 	case w.encoded.Uncertain:
+		return readBackWrite
+	case mayPassKeysOn(w, reason):
+		return releaseKeys
+	// The key may have been refused before the joint's other conditions were checked.
+	case w.joint != nil && errors.Is(reason, ErrTaken):
 		return readBackWrite
 	// The aborted request may have been the second copy of one that was applied. A refused statement rules that out,
 	// because the statements of a write that is already applied do nothing.

@@ -22,10 +22,11 @@ import (
 // AskForOwnTransaction gives a commit its own transaction, if it has statements.
 func (bridge) AskForOwnTransaction(c *Commit) { c.wantsOwnTransaction = true }
 
-// NeedsOwnTransaction reports whether the statements of c must not share a transaction with any others.
-func (b bridge) NeedsOwnTransaction(c *Commit) bool {
+// Exclusive reports whether the statements of c must not share a transaction with any others, and whether c keeps an
+// earlier job. A commit holds only one such job, so two of these commits must not be joined.
+func (b bridge) Exclusive(c *Commit) (needsOwnTransaction, hasEarlierJob bool) {
 	configures := func(st appsql.Statement) bool { return appsql.Configures(st.SQL) }
-	return c.needsOwnTransaction(&b.s.traits) || b.HasSessionSQL(c) && slices.ContainsFunc(c.statements, configures)
+	return c.needsOwnTransaction(&b.s.traits) || b.HasSessionSQL(c) && slices.ContainsFunc(c.statements, configures), c.earlierJob != nil
 }
 
 func (c *Commit) needsOwnTransaction(traits *engine.Traits) bool {

@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/quorate/quorate/internal/base/retry"
+	"github.com/quorate/quorate/internal/sql/declared"
 	"github.com/quorate/quorate/internal/sql/jobrows"
 	"github.com/quorate/quorate/internal/sql/migration"
 	"github.com/quorate/quorate/store/engine"
@@ -263,6 +264,7 @@ func (s *Store) ensureSchema(ctx context.Context) error {
 		older := found.version < schemaVersion
 		s.searches = found.searches()
 		s.citus = found.citus
+		s.hasKeys = found.has[declared.Keys.List]
 		s.rewrites = found.rewrites(s.traits.Dialect)
 		repair = repair || isUnrecorded || found.needsRepair()
 		ddl := s.changes(found, older && !defined)

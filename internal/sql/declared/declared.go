@@ -44,7 +44,7 @@ type Trigger struct {
 }
 
 // All lists the sets.
-var All = []*Set{}
+var All = []*Set{Keys}
 
 // Change is a declaration or its withdrawal.
 type Change struct {
@@ -169,6 +169,16 @@ func (s *Set) withRights() migration.Component {
 		return eng.Define(ctx, append(ddl, migration.SettleRights(c.Tables())...))
 	}
 	return c
+}
+
+// AwaitWriters returns when the writes to executions that are in flight have ended. It fails like [Set.Enable].
+func (c Change) AwaitWriters(ctx context.Context, eng engine.Engine) error {
+	if eng.Traits().Dialect != engine.PostgreSQL {
+		return nil // There is only one writer at a time.
+	}
+	return c.explain(c.withPatience(ctx, eng, func(ctx context.Context, eng engine.Engine) error {
+		return eng.Define(ctx, []string{`DO $$BEGIN LOCK TABLE executions IN SHARE MODE; END$$`})
+	}))
 }
 
 // withPatience runs a change of the triggers, and ends it if a service has asked for the lock for long enough.

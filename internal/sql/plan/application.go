@@ -36,9 +36,28 @@ func (w *Write) HasStatements() bool {
 	return w.Kind == KindCommit && w.SideEffects != nil && len(w.Statements) > 0
 }
 
-// emitApplication emits the application's statements, after the guard and the lock if they are needed.
-func (p *Plan) emitApplication() {
+// emitGuard emits the guard for the commits that have statements without a condition. It must precede the deletion of
+// the executions that a joint removes, whose rows it reads.
+func (p *Plan) emitGuard() {
 	var guard Rows
+	for _, w := range p.commits {
+		if !w.HasStatements() && !w.releasesKeys() {
+			continue
+		}
+		switch p.form {
+		case &sqliteConditional:
+			guard.Text, guard.Args = guardSQLite, append(guard.Args, engine.Text(w.ID))
+		case &postgresConditional:
+			guard.Text, guard.Args = guardPostgres, append(guard.Args, engine.Text(w.ID), engine.Text(w.Token))
+		}
+	}
+	if guard.Text != nil {
+		p.Statements = guard.Emit(p.Statements, p.traits)
+	}
+}
+
+// emitApplication emits the application's statements, after the lock if that is needed.
+func (p *Plan) emitApplication() {
 	var stmts []engine.Statement
 	commits := 0
 	for _, w := range p.commits {
@@ -50,15 +69,6 @@ func (p *Plan) emitApplication() {
 			stmts[len(stmts)-len(w.Statements)].Name = appsql.NextName
 		}
 		commits++
-		switch p.form {
-		case &sqliteConditional:
-			guard.Text, guard.Args = guardSQLite, append(guard.Args, engine.Text(w.ID))
-		case &postgresConditional:
-			guard.Text, guard.Args = guardPostgres, append(guard.Args, engine.Text(w.ID), engine.Text(w.Token))
-		}
-	}
-	if guard.Text != nil {
-		p.Statements = guard.Emit(p.Statements, p.traits)
 	}
 	if p.traits.Dialect == engine.PostgreSQL && commits > 1 {
 		p.Statements = append(p.Statements, applicationLock)

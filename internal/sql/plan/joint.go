@@ -26,6 +26,9 @@ type Joint struct {
 	Commits []*Write
 	// Reads are the executions that must still be at their Base, or absent if that is 0. They are not written.
 	Reads []*Write
+	// AbsentKeys and ReleasesKeys are explained in joint_keys.go.
+	AbsentKeys   []AbsentKey
+	ReleasesKeys bool
 	// Receipt identifies the joint in its next request. It is zero if the engine cannot lose a response.
 	Receipt Receipt
 }

@@ -226,6 +226,8 @@ func Build(writes []*Write, traits *engine.Traits, traceMax int, conditional boo
 	}
 	p.addUnstored()
 	p.emitReceipt()
+	p.emitAbsentKeys(false /* isAfterSwaps */)
+	p.emitKeyReleases()
 	switch p.form {
 	case &postgresOptimistic:
 		p.addTakes()
@@ -239,8 +241,10 @@ func Build(writes []*Write, traits *engine.Traits, traceMax int, conditional boo
 	default:
 		p.emitSQLiteOptimistic()
 	}
+	p.emitAbsentKeys(true /* isAfterSwaps */)
 	p.emitClaims()
 	p.emit(requireUndeleted)
+	p.emitGuard()
 	p.extraFrom, p.extraTo = len(p.Statements), len(p.Statements)+len(extra)
 	p.Statements = append(p.Statements, extra...)
 	p.emitApplication()

@@ -1,6 +1,9 @@
 package plan
 
-import "github.com/quorate/quorate/store/engine"
+import (
+	"github.com/quorate/quorate/internal/sql/keys"
+	"github.com/quorate/quorate/store/engine"
+)
 
 // Texts of reads, by dialect.
 var (
@@ -16,6 +19,16 @@ var (
 	IsProcessed = NewText("is processed",
 		`WITH w(n,id,event) AS (VALUES {(?,?,?)}) SELECT w.n AS n FROM w WHERE (SELECT 1 FROM processed_events p WHERE p.execution_id=w.id AND p.event_id=w.event LIMIT 1)=1`).
 		withSingleRow(`SELECT ?1 AS n FROM processed_events p WHERE p.execution_id=?2 AND p.event_id=?3`)
+	// LoadLabelled takes the labels as a JSON object, and finds only an execution that has them all.
+	LoadLabelled = [...]*Text{
+		engine.SQLite:     loadLabelled(`=w.id`, `json_each(w.labels)`, `IS NOT`),
+		engine.PostgreSQL: loadLabelled(equalsRowID, `json_each_text(w.labels::json)`, `IS DISTINCT FROM`).withArrays(),
+	}
+	// LoadByKey returns no row unless the field is unique, and a row without an id if no execution has the key.
+	LoadByKey = [...]*Text{
+		engine.SQLite:     loadByKey(`executions e ON e.id=` + keyHolder),
+		engine.PostgreSQL: loadByKey(`LATERAL (SELECT * FROM executions x WHERE x.id COLLATE "C"=` + keyHolder + ` OFFSET 0) e ON true`).withArrays(),
+	}
 	// ReadBack reads the versions and tokens that show whether commits were applied.
 	ReadBack = [...]*Text{
 		engine.SQLite:     NewText("look", `SELECT e.id AS id,`+readBackColumns+expiresColumn(`e.id`)+` FROM executions e WHERE e.id IN ({?})`),
@@ -34,6 +47,21 @@ const LabelExpires = ".expires"
 // expiresColumn selects that label. The concatenation keeps the planner from searching the labels by name.
 func expiresColumn(id string) string {
 	return `,(SELECT l.value FROM quorate_labels l WHERE l.execution_id=` + id + ` AND l.name||''='` + LabelExpires + `') AS expires`
+}
+
+func loadLabelled(condition, labels, differsFrom string) *Text {
+	return NewText("load labelled", `WITH w(n,id,labels) AS (VALUES {(?,?,?)}) SELECT w.n AS n,`+loadColumns+` FROM w CROSS JOIN executions e WHERE e.id`+condition+
+		` AND (SELECT 1 FROM `+labels+` j WHERE (SELECT l.value FROM quorate_labels l WHERE l.execution_id=w.id AND l.name||''=j.key) `+differsFrom+` j.value LIMIT 1) IS NULL`)
+}
+
+var (
+	nameOfKey = keys.UniqueNameOf("w.definition", "w.field")
+	keyHolder = `(SELECT k.execution_id FROM quorate_keys k WHERE k.name=` + nameOfKey + ` AND k.value=substr(w.value,2))`
+)
+
+func loadByKey(execution string) *Text {
+	return NewText("load by key", `WITH w(n,definition,field,value) AS (VALUES {(?,?,?,?)}) SELECT w.n AS n,e.id AS id,`+loadColumns+
+		` FROM w LEFT JOIN `+execution+` WHERE `+nameOfKey+` IS NOT NULL`)
 }
 
 // loadForEvent returns the text that finds executions by the given condition on their id.

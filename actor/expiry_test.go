@@ -84,6 +84,7 @@ func TestExpiryOnEachEngine(t *testing.T) {
 		"expired by itself": (*expiryCase).aChangeCanExpireItsRecord,
 		"sweep":             (*expiryCase).theSweepDeletesOnlyWhatHasExpired,
 		"refresh":           (*expiryCase).aRefreshedRecordSurvivesTheSweep,
+		"last moment":       (*expiryCase).lastMomentRefreshesAreKeptOrRefused,
 		"failed deletion":   (*expiryCase).aFailedDeletionAppliesNothing,
 	})
 }
@@ -314,6 +315,34 @@ func (c *expiryCase) aRefreshedRecordSurvivesTheSweep() {
 	c.load("a")
 	c.sweep()
 	c.wantRows(id, 4)
+}
+
+// Whichever way each race goes, a record exists afterwards exactly if its refresh has succeeded.
+func (c *expiryCase) lastMomentRefreshesAreKeptOrRefused() {
+	ctx, all, expiresAt := c.Context(), ids(c.id("a"), 20), time.Now().Add(c.ahead+50*time.Millisecond)
+	var saves []*CommitFuture
+	for _, id := range all {
+		saves = append(saves, c.invoices.Save(ctx, Record[invoice]{ID: id, ExpiresAt: expiresAt}))
+	}
+	if _, err := AwaitAll(ctx, saves...); err != nil {
+		c.Fatal(err)
+	}
+	var refreshes []*Future[invoice]
+	var sweeps sync.WaitGroup
+	for _, id := range all {
+		refreshes = append(refreshes, RecordsOf[invoice](c.rival, c.definition).Update(ctx, id, expireAt(c.in(time.Hour))))
+		sweeps.Go(c.sweep)
+		pass(4 * time.Millisecond)
+	}
+	sweeps.Wait()
+	for i, id := range all {
+		_, refreshErr := refreshes[i].Await(ctx)
+		_, loadErr := c.invoices.Load(ctx, id).Await(ctx)
+		areBothMissing := errors.Is(refreshErr, store.ErrNotFound) && errors.Is(loadErr, store.ErrNotFound)
+		if !areBothMissing && (refreshErr != nil || loadErr != nil) {
+			c.Errorf("%s: the refresh returns %v, and a load %v", id, refreshErr, loadErr)
+		}
+	}
 }
 
 func (c *expiryCase) aFailedDeletionAppliesNothing() {

@@ -21,3 +21,17 @@ func TestCompatNewestReleaseRunsBesideTransactions(t *testing.T) {
 		expect(t, "transfers", "true", upgraded.ask("stop"))
 	})
 }
+
+func TestCompatNewestReleasePreservesAnExpiry(t *testing.T) {
+	testkit.LongOnly(t)
+	newest, current := buildWithBoth(t, "bank")
+	compat.EachEngine(t, func(t *testing.T, name string) {
+		db := compat.NewDatabase(t, name)
+		old, upgraded := start(t, newest, db, "open"), start(t, current, db, "open")
+		expect(t, "an account that has expired", "true", upgraded.ask("open -1"))
+		expect(t, "another under its id", "true", upgraded.ask("open 5"))
+		expect(t, "audits", "1", old.ask("edit"))
+		expect(t, "hours left", "5", upgraded.ask("expiry"))
+		expect(t, "a third under its id", "false", upgraded.ask("open 5"))
+	})
+}

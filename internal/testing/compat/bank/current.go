@@ -25,4 +25,15 @@ func init() {
 		time.Sleep(5 * time.Millisecond) // The other process should not spend the test waiting for its turn.
 		return err
 	}
+	openFor = func(s *actor.Store, hours int) error {
+		ctx := context.Background()
+		record := actor.Record[account]{ID: expiring, ExpiresAt: time.Now().Add(time.Duration(hours) * time.Hour)}
+		_, err := actor.RecordsOf[account](s, "account").Save(ctx, record).Await(ctx)
+		return err
+	}
+	hoursLeft = func(s *actor.Store) float64 {
+		ctx := context.Background()
+		record := must(actor.RecordsOf[account](s, "account").Load(ctx, expiring).Await(ctx))
+		return time.Until(record.ExpiresAt).Round(time.Hour).Hours()
+	}
 }

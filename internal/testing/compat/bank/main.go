@@ -3,6 +3,9 @@
 //
 //	transfer  begins to move money between the accounts; only in this tree
 //	audit N   N times updates an account and reads all from one snapshot, and prints the totals that it has seen
+//	open N    creates an account that expires in N hours, and prints whether it could; only in this tree
+//	edit      changes that account with each kind of write
+//	expiry    prints in how many hours it expires; only in this tree
 //	stop      ends the transfers, and prints whether there were any
 package main
 
@@ -26,8 +29,14 @@ type account struct{ Balance, Audits int }
 
 var ids = []string{"a", "b", "c", "d"}
 
-// transfer is set by current.go.
-var transfer func(s *actor.Store, from, to string) error
+// These are set by current.go.
+var (
+	transfer  func(s *actor.Store, from, to string) error
+	openFor   func(s *actor.Store, hours int) error
+	hoursLeft func(s *actor.Store) float64
+)
+
+const expiring = "expiring"
 
 func main() {
 	ctx := context.Background()
@@ -43,8 +52,8 @@ func main() {
 	transfers := 0
 	for {
 		var command string
-		var audits int
-		if n, _ := fmt.Scanln(&command, &audits); n == 0 {
+		var number int
+		if n, _ := fmt.Scanln(&command, &number); n == 0 {
 			return
 		}
 		switch command {
@@ -56,7 +65,13 @@ func main() {
 			})
 			fmt.Println("begun")
 		case "audit":
-			fmt.Println(audit(ctx, s, audits))
+			fmt.Println(audit(ctx, s, number))
+		case "open":
+			fmt.Println(openFor(s, number) == nil)
+		case "edit":
+			fmt.Println(edit(ctx, s))
+		case "expiry":
+			fmt.Println(hoursLeft(s))
 		case "stop":
 			stop()
 			teller.Wait()
@@ -83,6 +98,17 @@ func audit(ctx context.Context, s *actor.Store, times int) (totals []int, audits
 		totals, audits = append(totals, sum.Balance), sum.Audits
 	}
 	return slices.Compact(totals), audits
+}
+
+// edit returns the number of audits that the expiring account has afterwards.
+func edit(ctx context.Context, s *actor.Store) int {
+	accounts := actor.RecordsOf[account](s, "account")
+	must(s.Save(ctx, must(s.Load(ctx, expiring).Await(ctx))).Await(ctx))
+	must(accounts.Save(ctx, must(accounts.Load(ctx, expiring).Await(ctx))).Await(ctx))
+	return must(accounts.Update(ctx, expiring, func(a *account, _ *store.Commit) error {
+		a.Audits++
+		return nil
+	}).Await(ctx)).Audits
 }
 
 func must[T any](v T, err error) T {

@@ -169,6 +169,7 @@ func (w *world) fillFleet(now time.Time) {
 	const labels = `quorate_labels(execution_id,name,value)`
 	w.insert(w.n, labels, `'other/failed/'||i,'.error','parcel # was lost'`)
 	w.insert(w.n, labels, `'order/done/'||i,'customer','acme'`)
+	w.insert(w.n, labels, `'other/running/'||i,'.expires','00'||(%d+i)`, now.Add(365*day).UnixMicro())
 	w.insert(w.n, labels, `'other/failed/'||i,'.edited:other','FAILED:00'||(%d+i)`, now.Add(-30*day).UnixMicro())
 	w.insert(w.n, `executions(id,definition_id,version,quorate_listed,commit_token,quorate_list,quorate_moved,quorate_summary,data)`,
 		`'saga/'||i,'saga',1,1,'0','RUNNING',%d+i,'["","/pay;is=retrying;since=1;left=9;v=1","","held up in saga at step \"pay\": no"]','{}'`, now.Add(-time.Minute).UnixMicro())

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/actor"
+	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/internal/sql/rivals"
 	"github.com/quorate/quorate/internal/testing/wire"
 	"github.com/quorate/quorate/store"
@@ -41,6 +42,7 @@ func (w *world) playStore() {
 
 	w.playLostCreation()
 	w.playTransaction()
+	w.playExpiry()
 
 	w.scene("outbox of one target")
 	must(s.PendingOutbox(ctx, store.OutboxQuery{Target: "plain"}))
@@ -108,6 +110,21 @@ func (w *world) playTransaction() {
 		_, _ = in.Load("absent")
 		return errors.Join(in.Update("changed", change), in.Upsert("created", change), in.Remove("removed"))
 	}).Await(w.ctx))
+}
+
+// playExpiry lets the sweep delete an expired record, and then creates a record in place of another.
+func (w *world) playExpiry() {
+	w.scene("expiry")
+	synchronous := must(store.New(w.ctx, w.eng, store.WithLogger(quiet)))
+	s := must(actor.New(synchronous))
+	defer func() { w.ok(errors.Join(s.Close(w.ctx), synchronous.Close())) }()
+	x := store.NewExecution("plain")
+	x.ExpiresAt = time.Now().Add(-time.Hour)
+	must(synchronous.Commit(w.ctx, &store.Commit{Execution: x}))
+	w.ok(hidden.Of(synchronous).Expiry().Sweep(w.ctx))
+	x.ID = store.NewID()
+	must(synchronous.Commit(w.ctx, &store.Commit{Execution: x}))
+	must(actor.RecordsOf[struct{}](s, "plain").Save(w.ctx, actor.Record[struct{}]{ID: x.ID}).Await(w.ctx))
 }
 
 // playTurns requests a turn on a busy execution, and withdraws the request.

@@ -1,0 +1,120 @@
+package actor
+
+import (
+	"maps"
+	"path/filepath"
+	"slices"
+	"sync"
+	"testing"
+	"time"
+
+	"github.com/quorate/quorate/internal/base/hidden"
+	"github.com/quorate/quorate/internal/testing/testkit"
+	"github.com/quorate/quorate/internal/testing/wire"
+	"github.com/quorate/quorate/store/engine"
+	"github.com/quorate/quorate/store/sqlite"
+)
+
+// latencies are those of the calls in one period.
+type latencies struct{ loads, updates []time.Duration }
+
+// timeCalls starts 200 loads and 200 updates a second while period runs. They do not wait for each other, so a stall
+// counts for each call that it delays.
+func timeCalls(t testing.TB, s *Store, period func()) (l latencies) {
+	ctx, records, all := t.Context(), RecordsOf[invoice](s, "busy"), ids("busy", 100)
+	for _, id := range all {
+		await(t, records.Upsert(ctx, id, nextNumber))
+	}
+	var mu sync.Mutex
+	var running sync.WaitGroup
+	start := func(times *[]time.Duration, call func()) {
+		running.Go(func() {
+			began := time.Now()
+			call()
+			took := time.Since(began)
+			mu.Lock()
+			defer mu.Unlock()
+			*times = append(*times, took)
+		})
+	}
+	ended := make(chan struct{})
+	running.Go(func() {
+		ticks := time.Tick(5 * time.Millisecond)
+		for i := 0; ; i++ {
+			start(&l.updates, func() { await(t, records.Update(ctx, all[i%100], nextNumber)) })
+			start(&l.loads, func() { await(t, records.Load(ctx, all[(i+50)%100])) })
+			select {
+			case <-ticks:
+			case <-ended:
+				return
+			}
+		}
+	})
+	period()
+	close(ended)
+	running.Wait()
+	return l
+}
+
+func p99Millis(times []time.Duration) float64 {
+	slices.Sort(times)
+	return times[len(times)*99/100].Seconds() * 1000
+}
+
+// sweepBesideCalls stores n expired records. It times other calls first for the period quiet, and then during the sweep.
+func sweepBesideCalls(t testing.TB, eng engine.Engine, n int, quiet time.Duration) (before, during latencies, took time.Duration) {
+	s := newUnsweptStore(t, eng)
+	defer mustClose(t, s)
+	saveSessions(t, s, n, time.Now().Add(-time.Hour))
+	before = timeCalls(t, s, func() { pass(quiet) })
+	during = timeCalls(t, s, func() {
+		began := time.Now()
+		if err := hidden.Of(s.st).Expiry().Sweep(t.Context()); err != nil {
+			t.Error(err)
+		}
+		took = time.Since(began)
+	})
+	if left := countStored(t, s); left > 0 {
+		t.Errorf("%d records are left", left)
+	}
+	return before, during, took
+}
+
+func TestCallsGoOnDuringASweep(t *testing.T) {
+	onFakeClock(t, func(t *testing.T, w *wire.Wire) {
+		w.OnWrite(func(_ []engine.Statement, send wire.Request) ([]engine.Result, error) {
+			pass(time.Millisecond)
+			return send()
+		})
+		before, during, _ := sweepBesideCalls(t, w, 200, 100*time.Millisecond)
+		if was, is := p99Millis(before.updates), p99Millis(during.updates); len(during.updates) < 10 || is > 2*was {
+			t.Errorf("the p99 of %d updates has gone from %v to %v ms", len(during.updates), was, is)
+		}
+	})
+}
+
+// BenchmarkSweep reports the p99 of other calls before and while records that have expired together are deleted. With
+// QUORATE_LONG=1, those are 100,000.
+func BenchmarkSweep(b *testing.B) {
+	sources := maps.Clone(chainEngines)
+	sources["sqlite"] = func(t testing.TB) engine.Source { return sqlite.File(filepath.Join(t.TempDir(), "sweep.db")) }
+	delete(sources, "rqlitetest")
+	for _, name := range slices.Sorted(maps.Keys(sources)) {
+		b.Run(name, func(b *testing.B) {
+			eng, err := sources[name](b)(b.Context())
+			if err != nil {
+				b.Fatal(err)
+			}
+			defer eng.Close()
+			n := testkit.Size(1000, 100_000)
+			for b.Loop() {
+				before, during, took := sweepBesideCalls(b, eng, n, testkit.Size(time.Second, 30*time.Second))
+				b.ReportMetric(float64(n)/took.Seconds(), "deletions/s")
+				b.ReportMetric(p99Millis(before.loads), "load-p99-ms-before")
+				b.ReportMetric(p99Millis(during.loads), "load-p99-ms-during")
+				b.ReportMetric(p99Millis(before.updates), "update-p99-ms-before")
+				b.ReportMetric(p99Millis(during.updates), "update-p99-ms-during")
+			}
+		})
+	}
+}

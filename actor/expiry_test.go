@@ -11,6 +11,7 @@ import (
 
 	"github.com/quorate/quorate/internal/base/faketime"
 	"github.com/quorate/quorate/internal/base/hidden"
+	"github.com/quorate/quorate/internal/base/nature"
 	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/internal/testing/wire"
 	"github.com/quorate/quorate/store"
@@ -74,18 +75,19 @@ func runWithWrongClocks(t *testing.T, cases map[string]func(*expiryCase)) {
 
 func TestExpiryOnEachEngine(t *testing.T) {
 	runWithWrongClocks(t, map[string]func(*expiryCase){
-		"reads":             (*expiryCase).readsMissAnExpiredRecord,
-		"writes":            (*expiryCase).writesMissAnExpiredRecord,
-		"free id":           (*expiryCase).theIDIsFree,
-		"racing creators":   (*expiryCase).oneCreatorGetsTheID,
-		"sweep in between":  (*expiryCase).aSweepDoesNotFailACreation,
-		"queued creation":   (*expiryCase).aQueuedCreationIsNotOvertaken,
-		"kept and cleared":  (*expiryCase).writesKeepTheExpiry,
-		"expired by itself": (*expiryCase).aChangeCanExpireItsRecord,
-		"sweep":             (*expiryCase).theSweepDeletesOnlyWhatHasExpired,
-		"refresh":           (*expiryCase).aRefreshedRecordSurvivesTheSweep,
-		"last moment":       (*expiryCase).lastMomentRefreshesAreKeptOrRefused,
-		"failed deletion":   (*expiryCase).aFailedDeletionAppliesNothing,
+		"reads":               (*expiryCase).readsMissAnExpiredRecord,
+		"writes":              (*expiryCase).writesMissAnExpiredRecord,
+		"free id":             (*expiryCase).theIDIsFree,
+		"racing creators":     (*expiryCase).oneCreatorGetsTheID,
+		"sweep in between":    (*expiryCase).aSweepDoesNotFailACreation,
+		"duplicated creation": (*expiryCase).aDuplicatedCreationDoesNotComeBack,
+		"queued creation":     (*expiryCase).aQueuedCreationIsNotOvertaken,
+		"kept and cleared":    (*expiryCase).writesKeepTheExpiry,
+		"expired by itself":   (*expiryCase).aChangeCanExpireItsRecord,
+		"sweep":               (*expiryCase).theSweepDeletesOnlyWhatHasExpired,
+		"refresh":             (*expiryCase).aRefreshedRecordSurvivesTheSweep,
+		"last moment":         (*expiryCase).lastMomentRefreshesAreKeptOrRefused,
+		"failed deletion":     (*expiryCase).aFailedDeletionAppliesNothing,
 	})
 }
 
@@ -215,6 +217,7 @@ func (c *expiryCase) oneCreatorGetsTheID() {
 
 func (c *expiryCase) aSweepDoesNotFailACreation() {
 	ctx, id := c.Context(), c.createUntil("a", -time.Hour)
+	pass(time.Millisecond) // Creations in the same millisecond have the same tombstone.
 	c.wire.OnRead(func(_ []engine.Statement, send wire.Request) ([]engine.Result, error) {
 		c.wire.OnRead(nil)
 		c.sweep() // The creation has lost, and is about to read why.
@@ -222,6 +225,21 @@ func (c *expiryCase) aSweepDoesNotFailACreation() {
 	})
 	await(c, c.invoices.Save(ctx, Record[invoice]{ID: id}))
 	c.wantRows(id, 1)
+}
+
+func (c *expiryCase) aDuplicatedCreationDoesNotComeBack() {
+	if !nature.MayDuplicateRequests(c.s.st.Traits()) {
+		c.Skip("the engine sends each request once")
+	}
+	ctx, id := c.Context(), c.id("a")
+	c.wire.OnWrite(func(_ []engine.Statement, send wire.Request) ([]engine.Result, error) {
+		c.wire.OnWrite(nil)
+		_, _ = send()
+		defer func() { await(c, RecordsOf[invoice](c.rival, c.definition).Remove(ctx, id)) }()
+		return send()
+	})
+	wantErr(c, c.invoices.Save(ctx, Record[invoice]{ID: id}), store.ErrConflict)
+	c.wantRows(id, 0)
 }
 
 func (c *expiryCase) aQueuedCreationIsNotOvertaken() {

@@ -121,16 +121,24 @@ func (a *applier) freeIDs(creations []*Write, rows versionRows) (toResend []*Wri
 		return nil
 	}
 	isLive, err := a.s.deleteExpired(a.ctx, idsOf(creations))
+	var isBuried map[string]bool
+	if err == nil && nature.MayDuplicateRequests(a.s.traits) {
+		// A row that is gone may have been that of an unnoticed first copy, which must not come back.
+		vanished, _ := partition(creations, func(w *Write) bool { return !rows.get(w.encoded.ID).hasExpiry })
+		tombstones := make([]string, len(vanished))
+		for i, w := range vanished {
+			tombstones[i] = w.tombstone()
+		}
+		isBuried, err = a.s.findTokens(a.ctx, tombstones)
+	}
 	for _, w := range creations {
 		row := rows.get(w.encoded.ID)
 		switch {
 		case err != nil:
 			a.reportBlocked(w, err)
-		case isLive[w.encoded.ID]:
+		case isLive[w.encoded.ID], isBuried[w.tombstone()]:
 			a.reportConflict(w, row, nil)
 		default:
-			// The row that is gone may have been that of an unnoticed first copy, which only a tombstone would show.
-			w.encoded.Uncertain = w.encoded.Uncertain || !row.hasExpiry && nature.MayDuplicateRequests(a.s.traits)
 			toResend = append(toResend, w)
 		}
 	}
@@ -146,6 +154,8 @@ func (a *applier) reportBlocked(w *Write, err error) {
 		a.report(int(w.index), &engine.Error{Op: "commit", Outcome: engine.NotApplied, Err: failure.Why(err)})
 	}
 }
+
+func (w *Write) tombstone() string { return plan.Tombstone(w.encoded.ID, w.encoded.Created) }
 
 func idsOf(writes []*Write) []string {
 	ids := make([]string, len(writes))

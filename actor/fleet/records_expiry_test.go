@@ -12,7 +12,7 @@ import (
 )
 
 func TestAnEventForAnExpiringRecordIsParkedAndKept(t *testing.T) {
-	fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {
+	fleets(t, func(t *testing.T, f *fleettest.Fleet) {
 		ctx := t.Context()
 		fleet.On(fleet.Define[bill](f.Fleet, "bill"), "raise", func(context.Context, *fleet.Step[bill], struct{}) error {
 			t.Error("the handler has run")
@@ -25,8 +25,6 @@ func TestAnEventForAnExpiringRecordIsParkedAndKept(t *testing.T) {
 		if n := harness.Count(t, f.Fleet, "executions WHERE id='a'"); n != 0 {
 			t.Error("the record has not been deleted")
 		}
-		if n := harness.Count(t, f.Fleet, "quorate_inbox WHERE parked=1 AND error LIKE '%has an expiry%'"); n != 1 {
-			t.Errorf("%d events are parked", n)
-		}
+		harness.TheParked(t, f, "a", "has an expiry")
 	})
 }

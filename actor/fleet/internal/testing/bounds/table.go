@@ -180,6 +180,7 @@ func lists() []bound {
 func cleanUp() []bound {
 	return slices.Concat(byKey(0, "waiting events", "received events", "keys of events"), []bound{
 		is("delete", few, 20, "what belongs to one execution"),
+		is("expired", 500, 0, "a page of 128"),
 		is("erase", few, 20, "what belongs to one execution"),
 		is("erasing", few, 1, "its keys"),
 		is("unfinished erasure", few, 0, "a page of the descendants of one erasure"),
@@ -221,7 +222,7 @@ func coordinating() []bound {
 		byKey(1, "DELETE quorate_locks", "INSERT quorate_rwlocks", "UPDATE quorate_rwlocks", "INSERT quorate_rwlock_holders",
 			"INSERT quorate_elections", "UPDATE quorate_elections", "INSERT quorate_schedules", "INSERT quorate_limits", "DELETE quorate_limits", "INSERT quorate_cache", "INSERT quorate_cache_tags"),
 		[]bound{
-			is("clock", 1, 0, "no table").only(onRqlite),
+			is("clock", 1, 0, "no table"),
 			is("SELECT quorate_locks", 2000, 0, "the 64 slots of each definition, with their anchors"),
 			is("INSERT quorate_locks", 512, 64, "the slots of one definition"),
 			is("SELECT json_each", 2000, 0, "the slots of one process").rare(),

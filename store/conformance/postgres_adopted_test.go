@@ -31,8 +31,8 @@ func TestPostgresTablesOfOthers(t *testing.T) {
 	var all []*store.Execution
 	for i := range 8 {
 		x := store.NewExecution("d")
-		for range 2 + i {
-			next, err := st.Commit(t.Context(), &store.Commit{Execution: x, Trace: &store.Object{}, ProcessedEvent: "e", Spawns: []store.Spawn{{ChildID: "c"}}, Labels: []store.Label{{Name: "n", Value: "v"}}})
+		for step := range 2 + i {
+			next, err := st.Commit(t.Context(), &store.Commit{Execution: x, Trace: &store.Object{}, ProcessedEvent: fmt.Sprint("e", step), Spawns: []store.Spawn{{ChildID: "c"}}, Labels: []store.Label{{Name: "n", Value: "v"}}})
 			if err != nil {
 				t.Fatal(err)
 			}

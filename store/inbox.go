@@ -375,6 +375,12 @@ func (s *Store) PrepareDefer(e InboxEntry) (*Write, error) {
 // Events that are missing or not parked are ignored, so Replay is safe to retry. It blocks for at
 // most the store's time limit, and returns the errors of the engine's Exec.
 func (s *Store) Replay(ctx context.Context, seqs ...int64) error {
+	return bridge{s}.ReplayMarking(ctx, seqs, nil, "")
+}
+
+// ReplayMarking is [Store.Replay] that puts mark before the errors of the events in marked, a subset of seqs.
+func (b bridge) ReplayMarking(ctx context.Context, seqs, marked []int64, mark string) error {
+	s := b.s
 	if len(seqs) == 0 {
 		return nil
 	}
@@ -395,6 +401,13 @@ func (s *Store) Replay(ctx context.Context, seqs ...int64) error {
 		stmts = []engine.Statement{
 			{Name: "replay", SQL: `WITH w AS (DELETE` + parked + ` RETURNING seq,definition_id,execution_id,slot,event,checkpoints,exhausted_after,exhausted_by,error,earlier_errors) ` + insert + ` FROM w ORDER BY seq`, Args: slices.Concat(args, now)},
 		}
+	}
+	if len(marked) > 0 {
+		stmts = slices.Insert(stmts, 0, engine.Statement{
+			Name: "replay",
+			SQL:  `UPDATE quorate_inbox SET error=CAST(? AS TEXT)||error WHERE parked+0=1 AND seq IN (` + query.Marks(len(marked)) + `)`,
+			Args: slices.Concat([]engine.Value{engine.Text(mark)}, query.Args(engine.Int, marked...)),
+		})
 	}
 	if n, ok := s.eng.(engine.Notifier); ok {
 		stmts = append(stmts, n.Notification(InboxChannel))

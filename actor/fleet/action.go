@@ -49,6 +49,8 @@ const StatusQueued store.Status = record.StatusQueued
 //   - After a failed child job has been retried, cancelling its parent no longer cancels the job.
 //   - Strays stay parked, except those of a failed run (see below). With [WithReuse], so does any other event that was
 //     parked before the execution began, or that its end has left parked. [Fleet.Replay] delivers them.
+//   - [Fleet.Do] accepts a stored value that was refused because a field may have been renamed (see [Job]).
+//     [Fleet.DoAll] does not.
 //   - A retry keeps the most recent errors. A failed run that is retried loses any labels and status that it set
 //     after the failed step.
 //   - If the timer that should wake a workflow run is missing from the database, ActionMend recreates it. "quorate
@@ -201,7 +203,7 @@ func (a Action) Narrow(q store.ListQuery) store.ListQuery {
 // that error too. This applies to the other operator methods, such as [Fleet.Terminate], [Fleet.Replay] and [Fleet.Pause].
 func (f *Fleet) Do(ctx context.Context, a Action, it store.Summary) error {
 	if plan := actions[a].plan; plan != nil {
-		return f.mender().Do(ctx, plan, it)
+		return f.menderOfNamed().Do(ctx, plan, it)
 	}
 	waiting, err := f.queued.Among(ctx, []store.Summary{it})
 	if err != nil {

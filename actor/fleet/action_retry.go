@@ -22,13 +22,20 @@ func (f *Fleet) mender() mending.Mender {
 	}}
 }
 
+// menderOfNamed returns the mender for work that an operator has named by its id or number.
+func (f *Fleet) menderOfNamed() mending.Mender {
+	m := f.mender()
+	m.AcceptsValues = true
+	return m
+}
+
 // Operator returns what carries out the fleet's actions.
 func (b bridge) Operator() control.Operator { return b.f.control }
 
-// Plans tells what an action would do to each of a list. It returns nil if the action goes by the status alone.
+// Plans tells what [Fleet.Do] would do to each of a list. It returns nil if the action goes by the status alone.
 func (b bridge) Plans(ctx context.Context, a Action, list []store.Summary) ([]mending.Plan, error) {
 	if plan := actions[a].plan; plan != nil {
-		return b.f.mender().Plans(ctx, plan, list)
+		return b.f.menderOfNamed().Plans(ctx, plan, list)
 	}
 	return nil, nil
 }

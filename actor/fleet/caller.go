@@ -251,12 +251,12 @@ func decodeResult(r replies.Result, reply any) error {
 func decodeVerdict(v replies.Verdict, text string, shape statejson.Shape, reply any) (known bool, err error) {
 	switch v {
 	case replies.CallReplied:
-		err := shape.Check(text, reflect.TypeOf(reply).Elem())
+		err := shape.CheckForReader(text, reflect.TypeOf(reply).Elem())
 		if err == nil {
 			err = strictjson.Unmarshal(text, reply)
 		}
 		if err != nil {
-			return true, withOutcome(fmt.Errorf("the reply does not fit the caller's type: %w", err), engine.ErrApplied)
+			return true, withOutcome(fmt.Errorf("the work has succeeded, but the reply does not fit the caller's type: %w", err), engine.ErrApplied)
 		}
 		return true, nil
 	case replies.CallHandled:

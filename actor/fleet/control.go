@@ -116,7 +116,7 @@ func (f *Fleet) Parked(ctx context.Context, after int64, limit int) ([]store.Inb
 // cancellation requests of a run that has ended. It works in batches of 500, and returns the same errors as
 // [store.Store.Replay].
 func (f *Fleet) Replay(ctx context.Context, seqs ...int64) error {
-	return f.control.ReplayOrRefuse(ctx, seqs...)
+	return f.menderOfNamed().ReplayOrRefuse(ctx, seqs...)
 }
 
 // Discard permanently removes the parked or waiting events with the given sequence numbers, 500 per

@@ -64,8 +64,9 @@ func (f *Fleet) Erase(ctx context.Context, id string) (Erased, error) {
 // error matches [store.ErrInvalid], and nothing is erased.
 //
 // A job, handler or workflow step that has inherited the prefix cannot erase it, because that would end the work halfway. The
-// error is [Permanent] and matches store.ErrInvalid, and nothing is erased. Enqueue such work with Under(""). Work erases
-// itself, as with Erase, only if you have named the prefix for it or for its parent: with [Under], or in its id.
+// error is [Permanent] and matches store.ErrInvalid, and nothing is erased. A step that returns it parks its run, which does
+// not compensate. Enqueue such work with Under(""). Work erases itself, as with Erase, only if you have named the prefix for
+// it or for its parent: with [Under], or in its id.
 //
 // ErasePrefix also finds the jobs that have inherited the prefix: see [Under]. It cannot find jobs that were enqueued
 // without a prefix, and logs one warning if the database may contain any. Search for those jobs by their input, in the

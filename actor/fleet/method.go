@@ -90,11 +90,12 @@ func OnCall[S, In, Out any](d *Definition[S], kind string, handle func(ctx conte
 //
 //   - If a field was renamed or moved, restore it.
 //   - If the new field is unrelated, tag it with `quorate:"new"`. On an embedded struct, the tag covers all its fields.
-//   - Retry the job with [Fleet.RetryJobs], which accepts the loss of the fields that the error names.
+//   - Retry the job by its id with [Fleet.RetryJobs], which accepts the loss of the fields that the error names. A retry by
+//     filters accepts nothing.
 //
-// The rule also holds for events, states, checkpoints, results, replies, stream entries, and what a workflow stores.
-// Where no work waits, as in [Method.Load] or for the reply to a call, the reader gets an error. An input with data in an
-// unexported field is refused when it is enqueued.
+// The rule also holds for events, states, checkpoints, results, replies, and what a workflow stores. Where no work waits, as
+// in [Method.Load] or for the reply to a call, the reader gets an error although the work has succeeded, and only the first
+// two cures apply. An input with data in an unexported field is refused when it is enqueued.
 //
 // JSON that no Go struct has written, such as a map or the input of quorate_send, may lack fields and have unknown
 // keys. So may an input that release 0.12 or earlier has enqueued. Rather than run with an empty input, such a job
@@ -206,11 +207,15 @@ func (a *address) load(ctx context.Context, id string, result any) (*store.Execu
 	}
 	x, err := a.Fleet.queued.LatestStarted(ctx, a.Definition, id)
 	_, expectsNothing := result.(*struct{})
-	if err == nil && x.Status == store.StatusDone && !expectsNothing {
-		err = record.ResultMark.Of(x).Check(record.Unpack(x.Context), reflect.TypeOf(result).Elem())
-		if err == nil {
-			err = unpack(record.Payload{Data: x.Context}, result)
-		}
+	if err != nil || x.Status != store.StatusDone || expectsNothing {
+		return x, err
 	}
-	return x, err
+	err = record.ResultMark.Of(x).CheckForReader(record.Unpack(x.Context), reflect.TypeOf(result).Elem())
+	if err == nil {
+		err = unpack(record.Payload{Data: x.Context}, result)
+	}
+	if err != nil {
+		return x, fmt.Errorf("the work has succeeded, but its result does not fit the caller's type: %w", err)
+	}
+	return x, nil
 }

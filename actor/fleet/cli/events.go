@@ -180,7 +180,10 @@ func entriesJSON(entries []store.InboxEntry) (out []any) {
 	return out
 }
 
-func replay(c *call) error  { return c.eachFailed("To be handled again", c.Replay) }
+func replay(c *call) error {
+	return c.eachFailed("To be handled again", selection.Replaying(c.Fleet, len(c.args) > 0 || c.exec != ""))
+}
+
 func discard(c *call) error { return c.eachFailed("Removed", c.Discard) }
 
 // eachFailed calls do with the events that were named, or with those that the filters select.

@@ -4,6 +4,7 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
@@ -52,6 +53,14 @@ func deployOverPayout[T any](t *testing.T, f *fleettest.Fleet, way string) *paid
 func mend(t *testing.T, f *fleettest.Fleet, definition string) {
 	t.Helper()
 	must(t, f.Do(t.Context(), fleet.ActionMend, store.Summary{ID: "x", DefinitionID: definition}))
+	f.Advance(time.Minute)
+}
+
+func retryByID(t *testing.T, f *fleettest.Fleet) {
+	t.Helper()
+	if done, err := f.RetryJobs(t.Context(), fleet.JobQuery{ID: "x"}); err != nil || done.Count != 1 {
+		t.Fatalf("a retry by id: %+v, %v", done, err)
+	}
 	f.Advance(time.Minute)
 }
 
@@ -109,13 +118,11 @@ func TestListSaysWhyAJobWaitsAndARetryAcceptsIt(t *testing.T) {
 						t.Errorf("the list lacks %q: %s", part, listed)
 					}
 				}
-				if done, err := f.RetryJobs(t.Context(), fleet.JobQuery{Definition: "pay"}); err != nil || done.Count != 0 {
-					t.Errorf("a retry that names neither the id nor the state: %+v, %v", done, err)
+				waiting := fleet.JobQuery{Definition: "pay", States: []fleet.JobState{fleet.JobQueued, fleet.JobRunning}}
+				if done, err := f.RetryJobs(t.Context(), waiting); err != nil || done.Count != 0 {
+					t.Errorf("a retry by filters: %+v, %v", done, err)
 				}
-				if done, err := f.RetryJobs(t.Context(), fleet.JobQuery{ID: "x"}); err != nil || done.Count != 1 {
-					t.Errorf("a retry by id: %+v, %v", done, err)
-				}
-				f.Advance(time.Minute)
+				retryByID(t, f)
 				p.want(t, `{"To":"ann","Coupon":false}`)
 			})
 		})
@@ -167,6 +174,9 @@ func TestMovedStateWaitsUntilItIsAccepted(t *testing.T) {
 		f.Send("account", "x", "tell", nil)
 		f.Send("account", "x", "tell", nil)
 		wantStranded(t, f, "account", movedFields)
+		_, _ = f.DoAll(t.Context(), fleet.ActionMend, []store.Summary{{ID: "x", DefinitionID: "account"}})
+		f.Advance(time.Minute)
+		p.want(t, "")
 		mend(t, f, "account")
 		p.want(t, `{"To":"ann","Price":{"Amount":0}} {"To":"ann","Price":{"Amount":0}}`)
 	})
@@ -188,8 +198,12 @@ func TestAcceptedResultLastsForLaterReplays(t *testing.T) {
 		f.Deploy()
 		define(f, quoteStep(payoutMoved{}), &p)
 		f.Advance(2 * time.Minute)
-		wantStranded(t, f, "pay", movedFields)
-		mend(t, f, "pay")
+		page, err := f.Jobs(t.Context(), fleet.JobQuery{Definition: "pay"})
+		must(t, err)
+		if listed, _ := json.Marshal(page); !strings.Contains(string(listed), movedFields) {
+			t.Errorf("the list gives no reason: %s", listed)
+		}
+		retryByID(t, f)
 		f.Deploy()
 		define(f, quoteStep(payoutMoved{}), &p)
 		f.Advance(2 * time.Hour)
@@ -235,6 +249,8 @@ func TestResultOfAnotherTypeParksItsRun(t *testing.T) {
 						t.Errorf("the events: %v", f.Waiting("x"))
 					}
 					retryTheParked(t, f)
+					p.want(t, "")
+					retryByID(t, f)
 					p.want(t, `{"To":"ann","Price":{"Amount":0}}`)
 				})
 			})
@@ -247,7 +263,7 @@ func defineQuote(f *fleettest.Fleet, way string) *fleet.Method[int, payoutMoved]
 	quote := payout{"ann", 70}
 	switch way {
 	case "job":
-		fleet.Job(f.Fleet, "quote", func(ctx context.Context, _ int) (payout, error) { return quote, fleet.Emit(ctx, quote) })
+		fleet.Job(f.Fleet, "quote", func(context.Context, int) (payout, error) { return quote, nil })
 	case "run":
 		flow.Define(f.Fleet, "quote", func(r *flow.Run, _ int) (payout, error) { r.Show(quote); return quote, nil })
 	case "handler":
@@ -274,13 +290,10 @@ func TestReadersOfAnotherTypeGetAnError(t *testing.T) {
 				_, errs["Result"] = flow.Result(ctx, quote, "x")
 				_, _, errs["flow.Load"] = flow.Load[payoutMoved](ctx, quote, "x")
 			}
-			if way == "job" {
-				for _, errs["Follow"] = range fleet.Follow[payoutMoved](ctx, f.Fleet, "x", "") {
-					break
-				}
-			}
 			for reader, err := range errs {
-				if err == nil || !strings.Contains(err.Error(), movedFields) {
+				text := fmt.Sprint(err)
+				isOfResult := reader != "flow.Load"
+				if !strings.Contains(text, movedFields) || strings.Contains(text, "retry") || strings.Contains(text, "has succeeded") != isOfResult {
 					t.Errorf("%s of a %s: %v", reader, way, err)
 				}
 			}
@@ -331,3 +344,86 @@ func earlierBounced() error {
 type bouncedText struct{}
 
 func (bouncedText) Error() string { return "bounced" }
+
+func TestStreamMayHaveEntriesOfSeveralTypes(t *testing.T) {
+	type (
+		token struct{ Text string }
+		usage struct{ Tokens int }
+	)
+	fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {
+		fleet.Job(f.Fleet, "chat", func(ctx context.Context, _ struct{}) (int, error) {
+			return 0, errors.Join(fleet.Emit(ctx, token{"a"}), fleet.Emit(ctx, usage{7}), fleet.Emit(ctx, token{"b"}))
+		})
+		f.Send("chat", "x", fleet.Start, nil)
+		text := ""
+		for entry, err := range fleet.Follow[token](t.Context(), f.Fleet, "x", "") {
+			must(t, err)
+			text += entry.Data.Text
+		}
+		if text != "ab" {
+			t.Errorf("the text is %q", text)
+		}
+	})
+}
+
+// defineResumed defines a job that stores a checkpoint, and pays it an hour later.
+func defineResumed[T any](f *fleettest.Fleet, p *paid, checkpoint T) {
+	fleet.Job(f.Fleet, "pay", func(ctx context.Context, _ struct{}) (int, error) {
+		stored, found, err := fleet.Recall[T](ctx, "payout")
+		switch {
+		case err != nil:
+			return 0, err
+		case found:
+			return 0, p.pay(stored)
+		}
+		return 0, errors.Join(fleet.Progress(ctx, "payout", checkpoint), fleet.Again(time.Hour))
+	})
+}
+
+func TestRetryByFiltersKeepsARefusedCheckpoint(t *testing.T) {
+	for _, isRestored := range []bool{false, true} {
+		fleets(t, func(t *testing.T, f *fleettest.Fleet) {
+			var p paid
+			defineResumed(f, &p, payout{"ann", 70})
+			f.Send("pay", "x", fleet.Start, nil)
+			f.Deploy()
+			defineResumed(f, &p, payoutMoved{})
+			f.Advance(2 * time.Hour)
+			for range 6 {
+				retryTheParked(t, f)
+			}
+			p.want(t, "")
+			if !isRestored {
+				retryByID(t, f)
+				p.want(t, `{"To":"ann","Price":{"Amount":0}}`)
+				return
+			}
+			f.Deploy()
+			defineResumed(f, &p, payout{})
+			retryTheParked(t, f)
+			p.want(t, `{"To":"ann","Amount":70}`)
+		})
+	}
+}
+
+func TestCancellationAcceptsNoResult(t *testing.T) {
+	fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {
+		quote := defineQuote(f, "job")
+		var p paid
+		flow.Define(f.Fleet, "pay", func(r *flow.Run, _ struct{}) (int, error) {
+			result, err := flow.Spawn(r, "quote", quote, 0).Await()
+			if err != nil {
+				return 0, err
+			}
+			r.Undo("refund", func(context.Context, string) error { return p.pay(result) })
+			return 0, flow.Sleep(r, "night", time.Hour)
+		})
+		f.Send("pay", "x", fleet.Start, nil)
+		_, err := f.Cancel(t.Context(), "pay", "x").Await(t.Context())
+		must(t, err)
+		f.Advance(time.Minute)
+		p.want(t, "")
+		retryByID(t, f)
+		p.want(t, `{"To":"ann","Price":{"Amount":0}}`)
+	})
+}

@@ -150,7 +150,7 @@ func Load[T, In, Out any](ctx context.Context, workflow *fleet.Method[In, Out], 
 	value, err := record.ShownBy(x)
 	if err == nil && value.Len() > 0 {
 		shown, err = decode[T](record.Unpack(value))
-		err = cmp.Or(err, record.ShownMark.Of(x).Check(record.Unpack(value), reflect.TypeFor[T]()))
+		err = cmp.Or(err, record.ShownMark.Of(x).CheckForReader(record.Unpack(value), reflect.TypeFor[T]()))
 	}
 	if err != nil {
 		return *new(T), x, fmt.Errorf("what %q shows: %w", id, err)

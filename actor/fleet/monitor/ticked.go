@@ -123,7 +123,6 @@ func (r *request) tickedJobs(d *deed) (*target, error) {
 	}
 	action := hidden.Of(r.h.fleet).OnJobs(jobVerbs[d.Do], q)
 	action.RunsScheduled = d.Do == "run-rows" // who ticks a whole page and presses Retry does not mean those
-	action.AcceptsValues = action.AcceptsValues && len(ticks) == 1
 	var err error
 	if action.Counted, err = r.counted(); err != nil {
 		return nil, err

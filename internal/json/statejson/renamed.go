@@ -1,6 +1,7 @@
 package statejson
 
 import (
+	"errors"
 	"fmt"
 	"iter"
 	"maps"
@@ -41,24 +42,25 @@ type RenamedError struct {
 	// Fields names the dropped and the new fields. It is part of the error's text.
 	Fields string
 	of     reflect.Type
+	// isOfReader is true if no work waits for the value, so that there is none to retry.
+	isOfReader bool
 }
-
-const butNo = " but no "
-
-// MayNameFields reports whether a text may contain a [RenamedError.Fields].
-func MayNameFields(text string) bool { return strings.Contains(text, butNo) }
 
 func newRenamedError(of reflect.Type, dropped, added []string) error {
 	list := func(paths []string) string {
 		slices.Sort(paths)
 		return errortext.Storable(strings.Join(slices.Compact(paths), ", "), 100)
 	}
-	return &RenamedError{Fields: "it has " + list(dropped) + butNo + list(added) + ":", of: of}
+	return &RenamedError{Fields: "it has " + list(dropped) + " but no " + list(added) + ":", of: of}
 }
 
 func (e *RenamedError) Error() string {
-	return fmt.Sprintf("%s %.100s would drop stored data; if a field was renamed or moved, restore it; "+
-		"if not, tag each new field with %s, or retry the work to accept the loss", e.Fields, e.of, NewTag)
+	text := fmt.Sprintf("%s %.100s would drop stored data; if a field was renamed or moved, restore it; "+
+		"if not, tag each new field with %s", e.Fields, e.of, NewTag)
+	if e.isOfReader {
+		return text
+	}
+	return text + ", or retry the work by its id to accept the loss"
 }
 
 // CheckRenamed returns a [*RenamedError] if decoding text into t drops data, and t has a field that the writer's type
@@ -94,6 +96,15 @@ func (s Shape) Check(text string, t reflect.Type) error {
 		return nil
 	}
 	return CheckRenamed(text, t, Origin{Shape: s})
+}
+
+// CheckForReader is [Shape.Check] for a caller that only reads what some work has left.
+func (s Shape) CheckForReader(text string, t reflect.Type) error {
+	err := s.Check(text, t)
+	if renamed, ok := errors.AsType[*RenamedError](err); ok {
+		renamed.isOfReader = true
+	}
+	return err
 }
 
 // declares reports whether an earlier reader had the field at a path.

@@ -2,11 +2,14 @@ package compat
 
 import (
 	"bytes"
+	"net/url"
 	"os"
 	"os/exec"
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"github.com/quorate/quorate/internal/base/scrub"
 )
 
 const (
@@ -98,8 +101,20 @@ func RunTool(t testing.TB, dir, tool string, args ...string) {
 	cmd := exec.CommandContext(t.Context(), tool, args...)
 	cmd.Dir = dir
 	if out, err := cmd.CombinedOutput(); err != nil {
-		t.Fatalf("%v in %s: %v\n%s", cmd.Args, dir, err, bytes.TrimSpace(out))
+		t.Fatalf("%s in %s: %v\n%s", withoutPasswords(cmd.Args), dir, err, bytes.TrimSpace(out))
 	}
+}
+
+// withoutPasswords returns a command line without the passwords of its URLs.
+func withoutPasswords(args []string) string {
+	var passwords []string
+	for _, arg := range args {
+		if u, err := url.Parse(arg); err == nil {
+			password, _ := u.User.Password()
+			passwords = append(passwords, password, u.Query().Get("password"))
+		}
+	}
+	return scrub.New(passwords...).Text(strings.Join(args, " "))
 }
 
 func inHistory(t testing.TB, release string) bool {

@@ -55,7 +55,7 @@ var errInherited = &store.InvalidError{
 // checkCaller refuses to erase the running work of ctx by a prefix that its program has not named for it.
 func (t Target) checkCaller(ctx context.Context) error {
 	if t.Prefix && invoke.InHandler(ctx) && strings.HasPrefix(inheritedPrefix(invoke.CallOf(ctx)), t.Text) {
-		return fault.Permanent(errInherited)
+		return fault.BadValue(errInherited)
 	}
 	return nil
 }

@@ -36,6 +36,9 @@ type Operator struct {
 	*process.Process
 	// SparesFailedJobs makes a deletion leave the failed jobs in the id's history.
 	SparesFailedJobs bool
+	// AcceptsValues makes a replay accept the stored values that its events have refused. It is only for work that an
+	// operator has named by its id or number.
+	AcceptsValues bool
 }
 
 // Terminate ends an execution at once, even if it cannot be read.

@@ -49,7 +49,10 @@ func (o Operator) ReplayAndReport(ctx context.Context, seqs []int64, refused Ref
 			return nil
 		}
 		replayed = append(replayed, kept...)
-		return untilKnown(ctx, func() error { return o.Store.Sync().Replay(ctx, kept...) })
+		accepted := o.acceptedAmong(parked, kept)
+		return untilKnown(ctx, func() error {
+			return hidden.Of(o.Store.Sync()).ReplayMarking(ctx, kept, accepted, record.AcceptedPrefix)
+		})
 	})
 	if err != nil {
 		return nil, err
@@ -57,10 +60,20 @@ func (o Operator) ReplayAndReport(ctx context.Context, seqs []int64, refused Ref
 	return replayed, nil
 }
 
+// acceptedAmong returns the subset of seqs whose parked events have refused a value that the replay accepts.
+func (o Operator) acceptedAmong(parked []store.InboxEntry, seqs []int64) (accepted []int64) {
+	for _, e := range parked {
+		if o.AcceptsValues && record.IsRefusal(e.Error) && slices.Contains(seqs, e.Seq) {
+			accepted = append(accepted, e.Seq)
+		}
+	}
+	return accepted
+}
+
 // acceptValues lets the events that wait for another type use their stored values.
 func (o Operator) acceptValues(ctx context.Context, waiting []store.InboxEntry) error {
 	refused := slices.DeleteFunc(slices.Clone(waiting), func(e store.InboxEntry) bool { return record.RefusedValue(&e) == "" })
-	if len(refused) == 0 {
+	if !o.AcceptsValues || len(refused) == 0 {
 		return nil
 	}
 	return overtime.Write(ctx, func() (failure error) {

@@ -41,7 +41,7 @@ func (w *work) isForOtherPass(job joblist.Row) bool {
 // markStranded finds out which of the selected runs wait for a value, if the action would accept it.
 func (w *work) markStranded(ctx context.Context, groups []joblist.Group) error {
 	for _, g := range groups {
-		for i := 0; i < len(g.Selected) && w.AcceptsValues; i++ {
+		for i := 0; i < len(g.Selected) && w.Mender.AcceptsValues; i++ {
 			if err := w.stranded.Mark(ctx, w.Mender.Store.Sync(), &g.Selected[i]); err != nil {
 				return err
 			}
@@ -51,7 +51,7 @@ func (w *work) markStranded(ctx context.Context, groups []joblist.Group) error {
 }
 
 func (w *work) acceptsValueOf(job joblist.Row) bool {
-	return w.AcceptsValues && record.IsRefusal(job.AwaitedCode)
+	return w.Mender.AcceptsValues && record.IsRefusal(job.AwaitedCode)
 }
 
 func (w *work) planRetries(ctx context.Context, plans []*plan) error {

@@ -2,7 +2,6 @@ package mending
 
 import (
 	"context"
-	"slices"
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
@@ -13,15 +12,14 @@ import (
 
 // MendSparingFailedJobs is like [Mend], but does not run a job again that has ended as failed, since OnJobFailure may
 // have undone its work. It is for callers that have not asked for such jobs. It still replays the earlier jobs that are
-// parked at the id. Nor does it accept a value for which an event waits.
+// parked at the id.
 func MendSparingFailedJobs(m Mender, ctx context.Context, s *Subject) Plan {
-	s.events = slices.DeleteFunc(s.events, func(e *store.InboxEntry) bool { return record.RefusedValue(e) != "" })
 	p := Mend(m, ctx, s)
 	if !p.HasFailedJob {
 		return p
 	}
 	p = Plan{Err: refusal{s.ID, "mended", "it has ended"}}
-	if earlier := m.beginningEvents(s.x, s.stuckEvents()); len(earlier) > 0 {
+	if earlier := m.beginningEvents(s.x, m.stuckEvents(s)); len(earlier) > 0 {
 		p = replay(earlier)
 	}
 	p.HasFailedJob = true

@@ -33,7 +33,7 @@ func Mend(m Mender, ctx context.Context, s *Subject) Plan {
 	if s.x != nil {
 		phase = record.PhaseOf(s.x)
 	}
-	stuck := slices.DeleteFunc(s.stuckEvents(), s.isLeftBehind)
+	stuck := slices.DeleteFunc(m.stuckEvents(s), s.isLeftBehind)
 	switch phase {
 	case record.Suspended: // a replayed event would not wait
 		return refuse("an operator has suspended it; resume it instead")

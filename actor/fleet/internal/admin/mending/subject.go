@@ -29,10 +29,11 @@ type Subject struct {
 
 func (s *Subject) hasFailed() bool { return s.x != nil && s.x.Status == store.StatusFailed }
 
-// stuckEvents returns the events that are parked, or wait for another attempt or for a type that fits a value.
-func (s *Subject) stuckEvents() []*store.InboxEntry {
+// stuckEvents returns the events that are parked, or wait for another attempt or for a value that m accepts.
+func (m Mender) stuckEvents(s *Subject) []*store.InboxEntry {
 	return slices.DeleteFunc(slices.Clone(s.events), func(e *store.InboxEntry) bool {
-		return !e.Parked && e.RetryAt.IsZero() && record.RefusedValue(e) == ""
+		isAccepted := m.AcceptsValues && record.RefusedValue(e) != ""
+		return !e.Parked && e.RetryAt.IsZero() && !isAccepted
 	})
 }
 

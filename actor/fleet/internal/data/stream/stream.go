@@ -22,7 +22,6 @@ import (
 	"github.com/quorate/quorate/internal/base/errortext"
 	"github.com/quorate/quorate/internal/base/ids"
 	"github.com/quorate/quorate/internal/json/jsontext"
-	"github.com/quorate/quorate/internal/json/statejson"
 	"github.com/quorate/quorate/internal/json/strictjson"
 	"github.com/quorate/quorate/store"
 )
@@ -37,7 +36,7 @@ const (
 // ErrGap is fleet.ErrGap.
 var ErrGap = errors.New("the stream no longer has the entry to go on from: it was deleted, or has moved on too far")
 
-// Entry converts to a fleet.Entry. Its JSON, without the cursor and with the shape of its data, is a stored format.
+// Entry converts to a fleet.Entry. Its JSON without the cursor is a stored format.
 type Entry[T any] struct {
 	Cursor  string    `json:"cursor,omitempty"`
 	Key     string    `json:"key"`
@@ -62,9 +61,6 @@ func Encode[T any](key, attempt string, value T) (string, error) {
 		return "", &store.InvalidError{Field: "value", Reason: fmt.Sprintf("has %d bytes, above the limit of %d", len(data), maxData), TooLarge: true}
 	}
 	b := jsontext.AppendQuoted(append(make([]byte, 0, 256), `{"key":`...), errortext.Storable(key, maxKey))
-	if t := reflect.TypeOf(value); t != nil && statejson.ShapeOf(t) != "" {
-		b = jsontext.AppendQuoted(append(b, `,"shape":`...), string(statejson.ShapeOf(t)))
-	}
 	b = append(append(append(b, `,"attempt":"`...), attempt...), `","at":"`...)
 	return string(time.Now().UTC().AppendFormat(b, time.RFC3339Nano)) + `","data":` + data + `}`, nil
 }
@@ -99,7 +95,6 @@ type row struct {
 // Decode returns the entry that is stored at a cursor. The entry has its cursor even if there is an error.
 func Decode[T any](id string, at cursor, encoded string) (Entry[T], error) {
 	e, data := Entry[T]{Cursor: at.String()}, ""
-	var shape statejson.Shape
 	stored, err := jsontext.Check(encoded, jsontext.MaxDepth)
 	for key, text := range jsontext.Parts(stored) { // encoding/json would take as long as writing the entry
 		switch {
@@ -113,8 +108,6 @@ func Decode[T any](id string, at cursor, encoded string) (Entry[T], error) {
 			e.Key = jsontext.Unquote(text)
 		case key == `"attempt"` && text[0] == '"':
 			e.Attempt = jsontext.Unquote(text)
-		case key == `"shape"` && text[0] == '"':
-			shape = statejson.Shape(jsontext.Unquote(text))
 		}
 	}
 	if err == nil && data == "" {
@@ -126,7 +119,7 @@ func Decode[T any](id string, at cursor, encoded string) (Entry[T], error) {
 	if e.Void {
 		return e, nil
 	}
-	if err := cmp.Or(strictjson.Unmarshal(data, &e.Data), shape.Check(data, reflect.TypeFor[T]())); err != nil {
+	if err := strictjson.Unmarshal(data, &e.Data); err != nil {
 		return e, fmt.Errorf("entry %s of the stream of %q does not fit %s: %w", e.Cursor, id, reflect.TypeFor[T](), err)
 	}
 	return e, nil

@@ -23,7 +23,11 @@ func (ex *Executor) cancelSuccessors(s *effects.Step, job *store.InboxEntry) {
 		_, isGenerated := ids.Cut(send.ExecutionID)
 		return isGenerated && !record.IsSubjectID(send.ExecutionID, record.PrefixIn(&send.Event), ex.def.Name)
 	}
-	if !ex.isJobStart(job) || !slices.ContainsFunc(s.Commit.Sends, isSuccessor) {
+	if !ex.isJobStart(job) {
+		return
+	}
+	ex.dropReplacedSuccessors(s)
+	if !slices.ContainsFunc(s.Commit.Sends, isSuccessor) {
 		return
 	}
 	// The worker may not have heard of the request yet. One that is stored after this read finds the job finished.
@@ -38,4 +42,19 @@ func (ex *Executor) cancelSuccessors(s *effects.Step, job *store.InboxEntry) {
 			s.SendUrgent(send.DefinitionID, send.ExecutionID, record.CancelKind)
 		}
 	}
+}
+
+// dropReplacedSuccessors removes the starts for a job's own subject that the job has since cancelled and replaced. A commit
+// stores only its first start for a subject, which must not be a cancelled one.
+func (ex *Executor) dropReplacedSuccessors(s *effects.Step) {
+	isForOwnSubject := func(send store.Send) bool { return send.ExecutionID == ex.id && record.HasClaim(&send.Event) }
+	var latest int64
+	for _, send := range s.Commit.Sends {
+		if isForOwnSubject(send) {
+			latest = max(latest, record.SeqOf(&store.InboxEntry{Send: send}))
+		}
+	}
+	s.Commit.Sends = slices.DeleteFunc(s.Commit.Sends, func(send store.Send) bool {
+		return isForOwnSubject(send) && record.SeqOf(&store.InboxEntry{Send: send}) < latest
+	})
 }

@@ -136,8 +136,10 @@ func TestACheckpointWithARenamedFieldParksItsWork(t *testing.T) {
 		}
 
 		isRetried.Store(true)
-		_, err = f.RetryJobs(t.Context(), fleet.JobQuery{States: []fleet.JobState{fleet.JobParked}})
-		must(t, err)
+		for id := range parks {
+			_, err = f.RetryJobs(t.Context(), fleet.JobQuery{ID: id})
+			must(t, err)
+		}
 		f.Advance(time.Minute)
 		for id := range parks {
 			if waiting := f.Waiting(id); len(waiting) > 0 {

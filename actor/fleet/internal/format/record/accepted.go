@@ -10,13 +10,13 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// An operator who retries an event accepts the value that the event's error has refused. The retry moves that error to
-// the row's earlier errors: see [Accept] for a waiting event, and [store.Store.Replay] for a parked one.
+// An operator who retries work by its id, or an event by its number, accepts the value that the event's error has refused.
+// The retry moves that error to the row's earlier errors, and marks it there.
 
-const (
-	acceptedPrefix = "accepted: "
-	acceptedMeta   = "quorate_accepted"
-)
+// AcceptedPrefix is that mark.
+const AcceptedPrefix = "accepted: "
+
+const acceptedMeta = "quorate_accepted"
 
 // RefusedValue returns why an event waits for a type that fits a stored value, or "" if it does not.
 func RefusedValue(e *store.InboxEntry) string {
@@ -27,7 +27,7 @@ func RefusedValue(e *store.InboxEntry) string {
 	return reason
 }
 
-// IsRefusal reports whether a result of [TypeAwaited] or [CodeAwaited] is about a value that a retry accepts.
+// IsRefusal reports whether the text of an error is about a value that an operator can accept.
 func IsRefusal(reason string) bool { return strings.Contains(reason, statejson.NewTag) }
 
 // Accept changes a row that has a [RefusedValue], so that the next attempt uses that value.
@@ -35,24 +35,21 @@ func Accept(e *store.InboxEntry) {
 	if e.Attempts > 0 {
 		e.EarlierErrors = inboxrow.AddEarlierError(e.EarlierErrors, e.Error)
 	}
-	e.EarlierErrors = inboxrow.AddEarlierError(e.EarlierErrors, acceptedPrefix+RefusedValue(e))
+	e.EarlierErrors = inboxrow.AddEarlierError(e.EarlierErrors, AcceptedPrefix+RefusedValue(e))
 	e.Error = ""
 }
 
-// Accepted holds the errors after which an operator has retried an event.
+// Accepted holds the errors whose values an operator has accepted for an event.
 type Accepted string
 
 // AcceptedFor returns what was accepted for the event of a row, which may be nil.
 func AcceptedFor(e *store.InboxEntry) (accepted Accepted) {
-	if e == nil || e.EarlierErrors == "" {
+	if e == nil {
 		return ""
 	}
-	lines := strings.Split(e.EarlierErrors, "\n")
-	sinceReplay := max(0, e.Attempts-1) // Each attempt but the last has added at most one line.
-	for i, line := range lines {
-		wasRetried := e.Replayed && i < len(lines)-sinceReplay || strings.HasPrefix(line, acceptedPrefix)
-		if wasRetried && statejson.MayNameFields(line) {
-			accepted += Accepted(line + "\n")
+	for line := range strings.Lines(e.EarlierErrors) {
+		if strings.HasPrefix(line, AcceptedPrefix) {
+			accepted += Accepted(line)
 		}
 	}
 	return accepted

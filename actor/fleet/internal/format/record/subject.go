@@ -57,6 +57,9 @@ func ClaimSubject(start *store.Event, claim plan.Claim) {
 	_ = start.Meta.Set(plan.ClaimKey, claim)
 }
 
+// HasClaim reports whether [ClaimSubject] has marked a start that is not stored yet.
+func HasClaim(start *store.Event) bool { return start.Meta.Has(plan.ClaimKey) }
+
 // ClaimedSubject reports whether a start was sent with [ClaimSubject].
 func ClaimedSubject(start *store.Event) bool { return start.Meta.Has(subjectMeta) }
 

@@ -66,6 +66,14 @@ func (q Executions) Acting(f *fleet.Fleet, a fleet.Action) Change[store.Summary]
 	}
 }
 
+// Replaying returns [fleet.Fleet.Replay] for events that an operator has named, by their numbers or their execution's id.
+// For those that filters have selected, it returns a replay that accepts no refused value.
+func Replaying(f *fleet.Fleet, areNamed bool) func(context.Context, ...int64) error {
+	operator := hidden.Of(f).Operator()
+	operator.AcceptsValues = areNamed
+	return operator.ReplayOrRefuse
+}
+
 // OnEvents calls a method such as [fleet.Fleet.Replay].
 func OnEvents(do func(context.Context, ...int64) error) Change[int64] {
 	return func(ctx context.Context, seqs []int64) (n int, _ error) {

@@ -44,9 +44,6 @@ func TestJobReplacesItself(t *testing.T) {
 				if isCommitted && strings.HasSuffix(script, "fail") {
 					want = 1
 				}
-				if way == "EnqueueTo with For" && script == "next own next" {
-					continue // A commit stores only its first start for a subject.
-				}
 				name := fmt.Sprint(way, ": ", script)
 				var charges atomic.Int64
 				var bill billing

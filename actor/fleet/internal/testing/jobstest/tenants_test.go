@@ -177,6 +177,42 @@ func TestErasureRefusesACallerThatHasInheritedThePrefix(t *testing.T) {
 	}
 }
 
+func TestRefusedErasureParksItsRun(t *testing.T) {
+	for _, way := range []string{"step", "child"} {
+		t.Run(way, func(t *testing.T) {
+			fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {
+				ctx := t.Context()
+				var hasCompensated atomic.Bool
+				erase := func(ctx context.Context, _ none) error { return errorOf(f.ErasePrefix(ctx, "acme/")) }
+				child := harness.PlainJob(f.Fleet, "erase", erase)
+				closing := flow.Define(f.Fleet, "close", func(r *flow.Run, _ none) (none, error) {
+					r.Undo("reopen", func(context.Context, string) error { hasCompensated.Store(true); return nil })
+					if way == "child" {
+						return flow.Spawn(r, "erase", child, none{}).Await()
+					}
+					return flow.Do(r, "erase", func(ctx context.Context, _ string) (none, error) { return none{}, erase(ctx, none{}) })
+				})
+				account := harness.PlainJob(f.Fleet, "account", func(ctx context.Context, _ none) error {
+					return errorOf(fleet.EnqueueTo(ctx, closing, none{}))
+				})
+				harness.SendJob(t, account, "acme/account", none{})
+				f.Advance(time.Minute)
+
+				parked, err := f.Parked(ctx, 0, 0)
+				must(t, err)
+				if len(parked) != 1 || !strings.Contains(parked[0].Error, `Under("")`) {
+					t.Errorf("parked: %v", parked)
+				}
+				must(t, errorOf(f.ErasePrefix(ctx, "acme/")))
+				f.Advance(time.Minute)
+				if n := harness.Count(t, f.Fleet, "quorate_jobs"); n != 0 || hasCompensated.Load() {
+					t.Errorf("%d jobs are left, has compensated: %t", n, hasCompensated.Load())
+				}
+			})
+		})
+	}
+}
+
 func TestWorkThatWasGivenThePrefixErasesItself(t *testing.T) {
 	fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {
 		ctx := t.Context()

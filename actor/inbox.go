@@ -121,9 +121,11 @@ type watchers struct {
 	all []*sendWatcher
 
 	receivers local.Receivers // the watchers that handle events
+	records   recordWatchers
 }
 
 func (ws *watchers) notify(w *store.Write) {
+	ws.records.notify(w)
 	ws.mu.Lock()
 	all := ws.all
 	ws.mu.Unlock()

@@ -6,6 +6,7 @@ import (
 	"log/slog"
 	"strings"
 
+	"github.com/quorate/quorate/internal/sql/declared"
 	"github.com/quorate/quorate/internal/sql/migration"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -59,8 +60,9 @@ func Migrate(ctx context.Context, eng engine.Engine) error {
 	return nil
 }
 
-// MigrateDown returns all of Quorate's tables to the schema of the previous release, 0.13. This
-// release has the same schema, so no table changes. It leaves the engine open.
+// MigrateDown returns all of Quorate's tables to the schema of the previous release, 0.13. It
+// drops the tables and triggers that were created on demand, for keys and watches. No other
+// table changes. It leaves the engine open.
 //
 // MigrateDown fails with [ErrSchema] if the tables are missing, or newer than this release. Other
 // errors come from the engine.
@@ -72,9 +74,17 @@ func MigrateDown(ctx context.Context, eng engine.Engine) error {
 	for _, c := range migration.All {
 		all = append(all, c.Versioned())
 	}
+	for _, set := range declared.All {
+		all = append(all, set.Component.Versioned())
+	}
 	err := recordMarkedVersion(ctx, eng)
 	if err == nil {
 		err = migration.CheckPrevious(ctx, eng, all)
+	}
+	for _, set := range declared.All {
+		if err == nil {
+			err = set.Drop(ctx, eng)
+		}
 	}
 	if err != nil {
 		return fmt.Errorf("migrate down to release %s: %w", migration.PreviousNumber, err)

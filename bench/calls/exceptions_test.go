@@ -38,7 +38,7 @@ var unmeasured = map[string][]string{
 	},
 	"tests whether a request of its own gets through": {"store.Store.Ping"},
 	"is a loop that runs until it is stopped": {
-		"actor.Records.RunTimers", "actor.Store.Relay",
+		"actor.Records.RunTimers", "actor.Records.Watch", "actor.Store.Relay",
 		"coordination.Election.Campaign", "coordination.Election.Lead", "coordination.Election.Resign", "coordination.Runner.Run",
 		"coordination.Slots.Run", "fleet.Fleet.Run", "workspace.Store.Consume",
 	},

@@ -12,6 +12,8 @@
 //     on the one before, and nothing of any commit that was refused;
 //   - transactions that move money between accounts must be applied once or not at
 //     all, as their callers were told, and none may ever see a wrong total;
+//   - a watcher of those accounts in each client must never see a wrong total or
+//     lose its position, and must end with the balances that are stored;
 //   - every future must have resolved within the store's time limit, and a
 //     caller that is alone with its execution must never see a conflict.
 //

@@ -37,6 +37,7 @@ type run struct {
 	gap     gap
 	ledger  ledger
 	procs   []*process
+	mirrors []*mirror
 
 	mu  sync.Mutex
 	hot []execution // that all callers fight over
@@ -123,6 +124,11 @@ func (r *run) load(ctx context.Context, cl cluster) {
 	for i := range tellersOfProcess * r.cfg.processes {
 		all.Go(func() { r.tell(ctx, r.procs[i%r.cfg.processes], r.cfg.Rand(i+100)) })
 	}
+	for _, p := range r.procs[:r.cfg.processes] {
+		m := &mirror{accounts: actor.RecordsOf[account](p.async, "account"), balances: make(map[string]int64)}
+		r.mirrors = append(r.mirrors, m)
+		all.Go(func() { r.follow(ctx, m, false /* untilComplete */) })
+	}
 	for i, p := range r.procs[r.cfg.processes:] {
 		c := &caller{run: r, p: p, rng: r.cfg.Rand(i + 500)}
 		all.Go(func() { c.idle(ctx) })
@@ -173,6 +179,7 @@ func (r *run) judge(ctx context.Context, cl cluster) error {
 		}
 		resolved[n] = said
 	}
+	r.judgeMirrors(ctx)
 	if err := r.closeProcesses(); err != nil {
 		r.report.Violated(hungFuture+": %v", err)
 	}
@@ -197,7 +204,7 @@ func (r *run) judge(ctx context.Context, cl cluster) error {
 			r.report.Violated(notLinearizable+": execution %s: %s", r.journal.ids[i], why)
 		}
 	}
-	r.report.Require(1, "commits: acknowledged", "loads: acknowledged", "sendings: acknowledged", "transfers: acknowledged")
+	r.report.Require(1, "commits: acknowledged", "loads: acknowledged", "sendings: acknowledged", "transfers: acknowledged", "complete batches of watchers")
 	r.report.Count("executions whose histories were checked", len(histories))
 	r.report.Count("milliseconds without an acknowledged commit, at most", int(r.gap.longest.Milliseconds()))
 	return nil

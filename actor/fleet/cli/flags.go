@@ -28,6 +28,7 @@ type flags struct {
 	state                                          selection.State
 	newest, down, named, anyDefinition, waiting    bool
 	db, by, listen, tool                           string
+	watch, unwatch                                 []string
 	statuses                                       []store.Status
 	labels                                         []store.Label
 	idle, finished, since, due                     time.Time
@@ -96,6 +97,8 @@ func (f *flags) set() *flag.FlagSet {
 	})
 	f.setEnqueueFlags(s)
 	s.BoolVar(&f.down, "down", false, "return the tables to the format of the previous release")
+	s.Func("watch", "let programs watch the records of this `DEFINITION`; may be repeated", addDefinition(&f.watch))
+	s.Func("unwatch", "stop noting the changes of this `DEFINITION`; may be repeated", addDefinition(&f.unwatch))
 	s.StringVar(&f.tool, "tool", "", "add migration files to FOLDER, for this `TOOL`: goose, golang-migrate or atlas")
 	s.StringVar(&f.by, "by", "", "group and count by `error`")
 	s.StringVar(&f.listen, "listen", "127.0.0.1:8080", "listen at this `ADDRESS`")

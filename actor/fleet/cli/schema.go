@@ -1,16 +1,21 @@
 package cli
 
 import (
+	"context"
 	"errors"
+	"fmt"
 	"io"
 	"io/fs"
 	"slices"
 	"strings"
 	"time"
 
+	"github.com/quorate/quorate/internal/base/names"
+	"github.com/quorate/quorate/internal/sql/changes"
 	"github.com/quorate/quorate/internal/sql/migration"
 	"github.com/quorate/quorate/internal/sql/schemafiles"
 	"github.com/quorate/quorate/store"
+	"github.com/quorate/quorate/store/engine"
 )
 
 // migrate creates or upgrades all tables. With -down it returns them to the format of the previous release.
@@ -18,7 +23,10 @@ func migrate(c *call) error {
 	if c.db == "" {
 		return errWhichDatabase
 	}
-	a, change, done := creating, store.Migrate, "The tables are up to date."
+	if c.down && len(c.watch)+len(c.unwatch) > 0 {
+		return usagef("-down removes all watches, so it goes with neither -watch nor -unwatch")
+	}
+	a, change, done := creating, c.migrateUp, "The tables are up to date."
 	if c.down {
 		a, change, done = writing, store.MigrateDown, "Release "+migration.PreviousNumber+" can open the tables."
 	}
@@ -37,6 +45,31 @@ func migrate(c *call) error {
 		return err
 	}
 	return c.done("%s", done)
+}
+
+func (c *call) migrateUp(ctx context.Context, eng engine.Engine) error {
+	if err := store.Migrate(ctx, eng); err != nil {
+		return err
+	}
+	for _, definition := range c.unwatch {
+		if err := changes.Disable(ctx, eng, definition); err != nil {
+			return fmt.Errorf("unwatch %q: %w", definition, err)
+		}
+	}
+	for _, definition := range c.watch {
+		if err := changes.Enable(ctx, eng, definition, "" /* command */); err != nil {
+			return fmt.Errorf("watch %q: %w", definition, err)
+		}
+	}
+	return nil
+}
+
+// addDefinition returns the function of a flag that names a definition, and may be repeated.
+func addDefinition(to *[]string) func(string) error {
+	return func(name string) error {
+		*to = append(*to, name)
+		return names.Check("definition", name, names.Longest)
+	}
 }
 
 // printSchema prints the SQL that creates all tables. With -tool it writes migration files instead.

@@ -44,7 +44,7 @@ type Trigger struct {
 }
 
 // All lists the sets.
-var All = []*Set{Keys}
+var All = []*Set{Keys, Watch}
 
 // Change is a declaration or its withdrawal.
 type Change struct {

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/quorate/quorate/internal/sql/declared"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -26,8 +27,9 @@ type column struct {
 var (
 	// sharedTables are Quorate's, although their names do not say so.
 	sharedTables = []string{"executions", "outbox", "processed_events", "timers", "spawns", "trace"}
-	// localTables describe one database or one transaction, and are not copied.
-	localTables = []string{"quorate_schema", "quorate_migrations", "quorate_lost", "quorate_forwarded", journalTable}
+	// localTables describe one database or one transaction, and are not copied. Without the tables of watches, the
+	// positions of the source count as lost.
+	localTables = append(declared.Watch.Component.Tables(), "quorate_schema", "quorate_migrations", "quorate_lost", "quorate_forwarded", journalTable)
 )
 
 func (t table) holdsData() bool {
@@ -157,6 +159,7 @@ func sameVersions(ctx context.Context, from, to database) error {
 	if err != nil {
 		return err
 	}
+	delete(have, declared.Watch.Component.Name)
 	for component, version := range have {
 		if version != want[component] {
 			return fmt.Errorf(`%w: the tables of %s have version %d in the source and %d in the target: run "quorate migrate" on the source, with this version of quorate or a newer one`,

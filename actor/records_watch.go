@@ -1,0 +1,148 @@
+package actor
+
+import (
+	"context"
+	"iter"
+	"sync/atomic"
+
+	"github.com/quorate/quorate/internal/base/hidden"
+	"github.com/quorate/quorate/internal/base/names"
+	"github.com/quorate/quorate/internal/sql/changes"
+	"github.com/quorate/quorate/store"
+)
+
+// Position tells which changes a watcher has seen. It is an opaque text that any process can pass to [Records.Watch].
+// The empty position means that the watcher has no records yet.
+type Position string
+
+// Changes is one batch of [Records.Watch]. An id occurs at most once in it.
+type Changes[T any] struct {
+	// Records were created or changed, and are in their current state. You can save them like loaded records.
+	Records []Record[T]
+	// Deleted has the ids of deleted records. It may include ids that the watcher has never seen.
+	Deleted []string
+	// Complete reports that this batch and the earlier ones add up to exactly the definition's records at one moment.
+	// A watcher that handles batches more slowly than the records change never gets there.
+	Complete bool
+	// Position resumes the watch after this batch. Store it once you have applied the batch. It is empty until all
+	// records have been listed.
+	Position Position
+}
+
+// Watch iterates over all records, and then over their changes and deletions, whoever writes them. With a position from
+// an earlier batch, it yields only what has changed since. It yields states, not events: several changes of a record may
+// arrive as one, and a state may arrive twice. A batch may be empty.
+//
+//	for changes, err := range devices.Watch(ctx, "") {
+//		if err != nil {
+//			return err
+//		}
+//		index.Apply(changes.Records, changes.Deleted)
+//	}
+//
+// The commits of this store arrive at once, and all others with the next poll, which is at most 100 ms away. All
+// watchers of a store share their requests. A batch is read only when the loop asks for it, so a slow loop delays nobody.
+//
+// For a record that cannot be decoded, Watch yields a [*store.InvalidDataError] with a Record that has only its ID, and
+// continues. Any other error is the last thing that Watch yields. It waits out an outage, and otherwise ends with:
+//
+//   - the error of ctx, or [store.ErrClosed];
+//   - [store.ErrPositionLost], also if the loop has been running all along;
+//   - [store.ErrInvalid] for a position that is damaged or belongs to another definition;
+//   - [store.ErrSchema] if the definition cannot be enabled;
+//   - the engine's error if the database refuses a request for good.
+//
+// The first watch of a definition enables it: triggers then note its changes, until "quorate migrate -unwatch". That
+// needs the right to change the tables, and on PostgreSQL a short lock on them. "quorate migrate -watch" does it ahead
+// of time. A watcher also writes one small row before each batch that has changes, so it needs a writable database.
+//
+// Triggers see neither PostgreSQL's TRUNCATE, nor the row of another definition that SQLite's INSERT OR REPLACE removes.
+// A watcher that never runs again leaves the id of each changed or deleted record in the table quorate_changes, because
+// only watchers trim that.
+func (r *Records[T]) Watch(ctx context.Context, after Position) iter.Seq2[Changes[T], error] {
+	return func(yield func(Changes[T], error) bool) {
+		err := r.set.watch(ctx, after, func(b watchedBatch) bool {
+			batch := Changes[T]{Deleted: b.deleted, Complete: b.IsComplete, Position: Position(b.Position)}
+			for _, item := range b.items {
+				record, err := r.listedRecord(item)
+				if err == nil {
+					batch.Records = append(batch.Records, record)
+				} else if !yield(Changes[T]{Records: []Record[T]{record}}, err) {
+					return false
+				}
+			}
+			return yield(batch, nil)
+		})
+		if err != nil {
+			yield(Changes[T]{}, err)
+		}
+	}
+}
+
+// watchedBatch is a batch with the executions of its rows.
+type watchedBatch struct {
+	changes.Batch
+	items   []loadedItem
+	deleted []string
+}
+
+// watch returns nil only after yield has returned false.
+func (rs *recordSet) watch(ctx context.Context, after Position, yield func(watchedBatch) bool) error {
+	s := rs.s
+	if err := names.Check("definition", rs.definition, names.Longest); err != nil {
+		return err
+	}
+	if err := s.errIfClosing("watch"); err != nil {
+		return err
+	}
+	open, cancel := context.WithCancel(ctx)
+	defer cancel()
+	go func() {
+		select {
+		case <-s.closing:
+			cancel()
+		case <-open.Done():
+		}
+	}()
+	ws := &s.watchers.records
+	ws.store.Store(s.st)
+	err := ws.hub.Follow(open, s.st, s.commits.failures.log, rs.definition, string(after), func(b changes.Batch) bool {
+		return yield(rs.decodeBatch(b))
+	})
+	if closed := s.errIfClosing("watch"); err != nil && closed != nil {
+		return closed
+	}
+	return err
+}
+
+func (rs *recordSet) decodeBatch(b changes.Batch) watchedBatch {
+	decoded := watchedBatch{Batch: b}
+	for _, row := range b.Rows {
+		item := loadedItem{id: row.ID}
+		if row.Stored != nil {
+			item.execution, item.err = hidden.Of(rs.s.st).DecodeChange(row)
+		}
+		// A job or workflow of the same name may have taken the id of a record.
+		if row.Stored == nil || item.err == nil && rs.checkOwn(item.execution) != nil {
+			decoded.deleted = append(decoded.deleted, row.ID)
+		} else {
+			decoded.items = append(decoded.items, item)
+		}
+	}
+	return decoded
+}
+
+// recordWatchers are the loops over [Records.Watch] of one store.
+type recordWatchers struct {
+	hub   changes.Hub
+	store atomic.Pointer[store.Store] // set before the first one starts
+}
+
+// notify tells them of a write that has succeeded.
+func (ws *recordWatchers) notify(w *store.Write) {
+	if ws.hub.IsWatched() {
+		for definition := range hidden.Of(ws.store.Load()).Definitions(w) {
+			ws.hub.Committed(definition)
+		}
+	}
+}

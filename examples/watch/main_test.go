@@ -1,0 +1,18 @@
+//go:build extra
+
+package main
+
+import (
+	"testing"
+
+	"go.uber.org/goleak"
+)
+
+func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
+
+func Example() {
+	main()
+	// Output:
+	// at first: map[old-checkout:{true}]
+	// after the switch: map[new-checkout:{true}]
+}

@@ -1,0 +1,30 @@
+// Package changes follows the records of a definition, for Records.Watch in package actor.
+//
+// # Changes
+//
+// The triggers of [declared.Watch] keep a row in quorate_changes for each record that has changed lately. It has no data:
+// a read joins it with executions, and a row without an execution is a deletion. Each change gives the row a new seq.
+//
+// On SQLite and rqlite, seq counts the definition's changes. On PostgreSQL a counter would be drawn in another order than
+// that of the commits, so seq is the id of the writer's transaction. A position there also lists the transactions below
+// its seq that were still running, and each read looks for their rows again. No writer and no watcher waits for them.
+//
+// A watcher first takes a position, then lists the records by id, and then reads the changes since that position. Once a
+// read has returned all changes that its snapshot has, the watcher has the records of that snapshot.
+//
+// # Marks
+//
+// A database that is restored, or replaced by a standby that lags, forgets changes that a watcher has seen, and gives
+// their numbers to others. So after each read that has found something, and before anything of it is delivered, the
+// process counts a write in its row of quorate_marks. A position names that row and that count. A database that has the
+// count also has everything that was read before it.
+//
+// A dump of PostgreSQL keeps the marks, but the ids in it are those of another server's transactions. The definition's row
+// in quorate_watched shows that, because its column tx no longer equals its xmin.
+//
+// # Trimming
+//
+// A process begins a new mark every hour. Its token tells when, and low tells which changes had been read by then. Once a
+// mark is a week old, the changes below its low are deleted, and quorate_watched.trimmed records that. The newest change
+// always stays, so the counter never goes back. A mark is deleted when high, the seq of its last position, is trimmed.
+package changes

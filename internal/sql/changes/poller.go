@@ -1,0 +1,212 @@
+package changes
+
+import (
+	"cmp"
+	"context"
+	"log/slog"
+	"slices"
+	"sync"
+	"time"
+
+	"golang.org/x/sync/singleflight"
+
+	"github.com/quorate/quorate/internal/base/bell"
+	"github.com/quorate/quorate/internal/base/retry"
+	"github.com/quorate/quorate/internal/sql/query"
+)
+
+const (
+	// interval is the time between two polls for the changes of other processes.
+	interval = 100 * time.Millisecond
+	// gathering is the pause after each round, in which watchers come back, and commits add up.
+	gathering = 10 * time.Millisecond
+	// maxReads bounds the reads that share a request.
+	maxReads = 128
+	// warnAfter is how many rounds in a row must fail before an outage is logged.
+	warnAfter = 3
+)
+
+// poller reads in rounds, each for all watchers that wait. Watchers with equal cursors share a read, and those that have
+// caught up in one round have equal cursors. A watcher that is busy with a batch has no read, so it delays nobody.
+type poller struct {
+	db       query.Store
+	log      *slog.Logger
+	ctx      context.Context
+	stop     context.CancelFunc
+	stopped  chan struct{}
+	wake     chan struct{}
+	enabling singleflight.Group
+	markers  *sync.Map // see [Hub]
+
+	mu          sync.Mutex
+	definitions map[string]*watched
+	reads       map[readKey]*read
+}
+
+// watched is a definition with watchers.
+type watched struct {
+	watchers int
+	commits  uint64 // counts those of this process
+}
+
+type readKey struct {
+	position, listed string
+	stage            stage
+	isIdle           bool
+}
+
+// read is the next page of some watchers.
+type read struct {
+	key     readKey
+	at      cursor
+	waiters int
+	// commits is the definition's count when the read was last sent. Before that, it is that of the watcher's last read.
+	commits uint64
+	page    page
+	done    chan struct{}
+}
+
+func startPoller(db query.Store, log *slog.Logger, markers *sync.Map) *poller {
+	p := &poller{
+		db: db, log: log, stopped: make(chan struct{}), wake: make(chan struct{}, 1),
+		markers: markers, definitions: make(map[string]*watched), reads: make(map[readKey]*read),
+	}
+	p.ctx, p.stop = context.WithCancel(context.Background())
+	go p.run()
+	return p
+}
+
+// addWatchers changes the number of a definition's watchers, and returns the number of definitions that have any.
+func (p *poller) addWatchers(definition string, n int) int {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	if p.definitions[definition] == nil {
+		p.definitions[definition] = &watched{}
+	}
+	w := p.definitions[definition]
+	w.watchers += n
+	if w.watchers == 0 {
+		delete(p.definitions, definition)
+	}
+	return len(p.definitions)
+}
+
+func (p *poller) committed(definition string) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	if w := p.definitions[definition]; w != nil {
+		w.commits++
+		bell.Ring(p.wake)
+	}
+}
+
+// next returns the read of a watcher's next page, and waits out an outage. If its last read was complete, the watcher is
+// idle, and waits for news.
+func (p *poller) next(ctx context.Context, at cursor, last *read) (*read, error) {
+	for {
+		r, err := p.await(ctx, at, last)
+		if ctx.Err() != nil || !mayPass(err) { // The poller pauses between the tries.
+			return r, err
+		}
+	}
+}
+
+func (p *poller) await(ctx context.Context, at cursor, last *read) (*read, error) {
+	key := readKey{position: at.String(), listed: at.listed, stage: at.stage, isIdle: last != nil && last.page.isComplete}
+	p.mu.Lock()
+	r := p.reads[key]
+	if r == nil {
+		r = &read{key: key, at: at, done: make(chan struct{})}
+		if last != nil {
+			r.commits = last.commits
+		}
+		p.reads[key] = r
+		bell.Ring(p.wake)
+	}
+	r.waiters++
+	p.mu.Unlock()
+	select {
+	case <-r.done:
+		return r, r.page.err
+	case <-ctx.Done():
+		p.mu.Lock()
+		defer p.mu.Unlock()
+		r.waiters--
+		return nil, retry.Ended(ctx)
+	}
+}
+
+func (p *poller) run() {
+	defer close(p.stopped)
+	tick := time.NewTicker(interval)
+	defer tick.Stop()
+	pauses, failures := retry.Pauses(), 0
+	for pause := time.Duration(0); retry.Sleep(p.ctx, pause); {
+		isPoll := false
+		select {
+		case <-tick.C:
+			isPoll = true
+		case <-p.wake:
+		case <-p.ctx.Done():
+			return
+		}
+		due := p.takeDue(isPoll)
+		var outage error
+		for reads := range slices.Chunk(due, maxReads) {
+			p.serve(reads)
+			outage = cmp.Or(p.finish(reads), outage)
+		}
+		switch {
+		case len(due) == 0:
+			pause = 0
+		case outage == nil:
+			pause, failures = gathering, 0
+			pauses.Reset()
+		default:
+			pause = pauses.NextBackOff()
+			failures++
+			if failures == warnAfter {
+				p.log.Warn("quorate: watchers wait for the database", "error", outage)
+			}
+		}
+	}
+}
+
+// takeDue returns the reads for the next round. Between the polls, it leaves out those of idle watchers, unless this
+// process has committed to their definition.
+func (p *poller) takeDue(isPoll bool) (due []*read) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	for key, r := range p.reads {
+		if r.waiters == 0 || !key.isIdle { // A watcher that starts must not join a read that has been sent.
+			delete(p.reads, key)
+		}
+		if r.waiters == 0 {
+			continue
+		}
+		if commits := p.definitions[r.at.Definition].commits; isPoll || !key.isIdle || r.commits != commits {
+			r.commits = commits
+			due = append(due, r)
+		}
+	}
+	return due
+}
+
+// finish hands the pages to their watchers, except that idle ones keep waiting for news. It returns the error of an outage.
+func (p *poller) finish(reads []*read) (outage error) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	for _, r := range reads {
+		if r.key.isIdle && r.page.err == nil && !r.page.hasNews {
+			continue
+		}
+		if r.key.isIdle {
+			delete(p.reads, r.key)
+		}
+		if mayPass(r.page.err) {
+			outage = r.page.err
+		}
+		close(r.done)
+	}
+	return outage
+}

@@ -1,0 +1,120 @@
+package changes
+
+import (
+	"cmp"
+	"encoding/json"
+	"maps"
+	"slices"
+
+	"github.com/quorate/quorate/internal/sql/query"
+	"github.com/quorate/quorate/store/engine"
+)
+
+// pageRows bounds the rows of a page. It is a variable for the tests.
+var pageRows int64 = 2048
+
+// responseBytes bounds the records of all pages in one response. The last record of each page may exceed it.
+const responseBytes = 8 << 20
+
+// Row is a record's id with its row of executions. Several watchers may share it.
+type Row struct {
+	ID string
+	// Stored has the definition, version, commit token, times of creation and movement, and data. It is nil if the
+	// definition has no such record.
+	Stored query.Row
+
+	seq int64
+}
+
+// stage is how far a watcher has got.
+type stage int
+
+const (
+	starting  stage = iota // It has no position yet.
+	listing                // It has one, and lists the records.
+	following              // It reads the changes since its position.
+)
+
+// cursor tells what a watcher reads next. Copies share the position's map, which is never modified.
+type cursor struct {
+	position
+	stage  stage
+	listed string // the last id of the listing
+}
+
+// page is the result of one read.
+type page struct {
+	rows       []Row
+	next       cursor
+	isComplete bool
+	hasNews    bool  // the rows or the position are new
+	witness    int64 // see [statements]
+	err        error
+}
+
+// needsMark reports whether the page shows anything that the cursor's mark does not prove.
+func (p *page) needsMark() bool { return p.err == nil && (len(p.rows) > 0 || p.next.Mark == mark{}) }
+
+// statements returns the two statements that read the cursor's next page.
+func (c cursor) statements(d engine.Dialect, maxBytes int) []engine.Statement {
+	sql, definition := &dialects[d], engine.Text(c.Definition)
+	state := engine.Statement{Name: "watch state", SQL: sql.state, Args: []engine.Value{definition, engine.Text(c.Mark.Token)}}
+	args := []engine.Value{definition, engine.Int(pageRows), engine.Int(int64(maxBytes))}
+	if c.stage != following {
+		return []engine.Statement{state, {Name: "watch list", SQL: sql.list, Args: append(args, query.Bound(c.listed))}}
+	}
+	args = append(args, engine.Int(c.Seq))
+	if d == engine.PostgreSQL {
+		open := []byte("{}")
+		if len(c.Open) > 0 {
+			open, _ = json.Marshal(c.Open) // cannot fail for this type
+		}
+		args = append(args, engine.Text(string(open)))
+	}
+	return []engine.Statement{state, {Name: "watch changes", SQL: sql.changes, Args: args}}
+}
+
+// pageOf interprets the results of the cursor's statements. The next cursor still has the old mark.
+func (c cursor) pageOf(d engine.Dialect, state query.Row, found []query.Row) page {
+	trimmed, writes, head, witness, running := state.Int(0), state.Int(1), state.Int(2), state.Int(3), state.Text(4)
+	isProven := writes > 0 && writes >= c.Mark.Writes && c.low() >= trimmed
+	if state == nil || c.stage != starting && !isProven {
+		return page{err: ErrPositionLost}
+	}
+	p := page{next: c, witness: witness}
+	var last Row
+	var isCut bool
+	if len(found) > 0 {
+		selected := found[0].Int(2)
+		isCut = selected >= pageRows || selected > int64(len(found))
+		p.rows = sortedRows(found)
+		last = p.rows[len(p.rows)-1]
+	}
+	switch {
+	case c.stage == starting:
+		p.next.position = c.advanced(Row{seq: max(head, trimmed)}, false /* isCut */, running)
+	case c.stage == following:
+		// Only on PostgreSQL do rows share a number, so that a page can end among them.
+		p.next.position = c.advanced(last, isCut && d == engine.PostgreSQL, running)
+	}
+	p.next.stage, p.next.listed = following, ""
+	if c.stage != following && isCut {
+		p.next.stage, p.next.listed = listing, last.ID
+	}
+	// A listing shows one moment only if it has a single page.
+	p.isComplete = !isCut && c.stage != listing
+	p.hasNews = len(p.rows) > 0 || !maps.Equal(c.Open, p.next.Open)
+	return p
+}
+
+func sortedRows(found []query.Row) []Row {
+	rows := make([]Row, len(found))
+	for i, row := range found {
+		rows[i] = Row{seq: row.Int(0), ID: row.Text(1)}
+		if row.Text(3) != "" {
+			rows[i].Stored = row[3:]
+		}
+	}
+	slices.SortFunc(rows, func(a, b Row) int { return cmp.Or(cmp.Compare(a.seq, b.seq), cmp.Compare(a.ID, b.ID)) })
+	return rows
+}

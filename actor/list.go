@@ -18,7 +18,7 @@ import (
 // On rqlite and PostgreSQL, small lists are also batched into one request. A list is small if its Limit is at most
 // the default, and it selects in one of these ways:
 //
-//   - by nothing, by ParentID or by one label, with an optional IDPrefix;
+//   - by nothing, by ParentID, by one label or by one key, with an optional IDPrefix;
 //   - by DefinitionID, with optional Status and RootsOnly, and with either IDPrefix or NewestFirst and FinishedBefore.
 //
 // Any other list may read many rows, so it gets a request of its own.

@@ -52,6 +52,7 @@ func TestKeysOnEachEngine(t *testing.T) {
 		"swap":                withKeys(keysCase.transactionsPassKeysOn),
 		"losing swap":         withKeys(keysCase.aLosingSwapKeepsItsKeys),
 		"merged":              withKeys(keysCase.mergedUpdatesCannotPassThroughAKey),
+		"chain":               withKeys(keysCase.aDuplicateEndsItsChain),
 		"erasure":             withKeys(keysCase.keysGoWithTheirRecord),
 		"in a transaction":    withKeys(keysCase.transactionsSeeTheirOwnKeys),
 		"taken meanwhile":     withKeys(keysCase.aKeyTakenMeanwhileRunsTheFunctionAgain),
@@ -318,7 +319,8 @@ func (c keysCase) aDeclarationOutlivesItsCall() {
 	c.wire.OnWrite(nil)
 	c.wantTaken(wantErr(c, c.rivals.Upsert(ctx, c.id("b"), setEmail("a@x"))))
 
-	c.must(keys.Drop(ctx, c.wire, keys.Field{Definition: c.definition, Name: "email"}))
+	_, err := keys.Drop(ctx, c.wire, keys.Field{Definition: c.definition, Name: "email"})
+	c.must(err)
 	await(c, c.rivals.Upsert(ctx, c.id("b"), setEmail("a@x")))
 	c.wantUndeclared("email")
 	if n := c.countKeys(); n != 0 {
@@ -415,6 +417,23 @@ func (c keysCase) mergedUpdatesCannotPassThroughAKey() {
 		c.wantTaken(wantErr(c, first))
 		await(c, second)
 	}
+}
+
+func (c keysCase) aDuplicateEndsItsChain() {
+	c.unique()
+	await(c, c.save("holder", member{Email: "taken@x"}))
+	e := store.NewExecution(c.definition)
+	e.ID = c.id("a")
+	var saves []*CommitFuture
+	for _, email := range []string{"a@x", "taken@x", "free@x"} {
+		c.must(e.Context.Set("email", email))
+		saves = append(saves, c.s.Save(c.Context(), e))
+		e = saves[len(saves)-1].Next()
+	}
+	await(c, saves[0])
+	c.wantTaken(wantErr(c, saves[1]))
+	wantErr(c, saves[2], store.ErrConflict)
+	c.wantHolder("a@x", "a")
 }
 
 func (c keysCase) keysGoWithTheirRecord() {

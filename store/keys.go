@@ -39,9 +39,11 @@ type explained struct{ meaning, cause error }
 func (e explained) Error() string   { return e.meaning.Error() }
 func (e explained) Unwrap() []error { return []error{e.meaning, e.cause} }
 
-// explainKeys returns the error of a plan that was not applied, as its callers get it. err is the engine's error, and
-// head the plan's first write.
-func explainKeys(p *plan.Plan, head *Write, err error) error {
+// explainKeys returns the error of a plan that was not applied, as its callers get it. err is the engine's error.
+func explainKeys(p *plan.Plan, batch []*Write, err error) error {
+	if len(batch) > 1 { // The refusal may be another write's.
+		return p.AttributeError(err)
+	}
 	if field, ok := keys.Refusal(err, declared.KeyTaken); ok {
 		return explained{&TakenError{Field: field}, err}
 	}
@@ -50,7 +52,7 @@ func explainKeys(p *plan.Plan, head *Write, err error) error {
 		return explained{&InvalidError{Field: fmt.Sprintf("the key in the field %q", field), Reason: reason, TooLarge: true}, err}
 	}
 	if p.RefusedAtAbsentKey(err) {
-		return explained{fmt.Errorf("execution %q: %w: another writer has taken a key that was absent", head.encoded.ID, ErrConflict), err}
+		return explained{fmt.Errorf("execution %q: %w: another writer has taken a key that was absent", batch[0].encoded.ID, ErrConflict), err}
 	}
 	return p.AttributeError(err)
 }

@@ -93,6 +93,8 @@ func (s *Store) lookupIfSmall(ctx context.Context, q ListQuery, isCount bool) co
 func (l *listBuilder) isBoundedByLimit() bool {
 	q := l.query
 	switch {
+	case len(l.labels) == 1 && len(l.keyFields()) == 1: // All rows of a key belong to the definition.
+		return q.Status == nil && !q.RootsOnly && !l.isOrderedByTime()
 	case len(l.labels) > 0:
 		// An error can match two labels, whose rows must be sorted together.
 		return len(l.labels) == 1 && l.listKeys == nil && q.Error == ""

@@ -109,6 +109,25 @@ func recordCalls(m *meter) {
 	m.sizedRow("actor.Records.List", func(i int) error { return await(set.List(ctx, ofID(id("x", i)))) })
 	m.row("actor.Records.All", func(i int) error { return first(set.All(ctx, ofID(id("x", i)))) })
 	m.row("actor.Records.Delete", func(i int) error { return set.Delete(ctx, records[i]) })
+
+	set = actor.RecordsOf[value](s, "keyed")
+	if err := set.EnsureUnique(ctx, "V"); err != nil {
+		m.Fatal(err)
+	}
+	m.row("actor.Records.Save/key", func(i int) error { return await(set.Save(ctx, actor.Record[value]{Value: value{id("key", i)}})) })
+	m.row("actor.Records.LoadBy", func(i int) error { return await(set.LoadBy(ctx, "V", id("key", i))) })
+	m.row("actor.Records.List/key", func(i int) error { return await(set.List(ctx, set.Where("V", id("key", i)))) })
+	m.row("actor.Store.Transact/key", func(i int) error {
+		return await(s.Transact(ctx, func(tx *actor.Tx) error {
+			if _, err := set.In(tx).LoadBy("V", id("free", i)); !errors.Is(err, store.ErrNotFound) {
+				return err
+			}
+			return set.In(tx).Upsert(id("taker", i), func(v *value, _ *store.Commit) error {
+				v.V = id("free", i)
+				return nil
+			})
+		}, id("taker", i)))
+	})
 }
 
 func storeCalls(m *meter) {

@@ -28,6 +28,7 @@ type flags struct {
 	state                                          selection.State
 	newest, down, named, anyDefinition, waiting    bool
 	db, by, listen, tool                           string
+	keys                                           keyFlags
 	watch, unwatch                                 []string
 	statuses                                       []store.Status
 	labels                                         []store.Label
@@ -97,6 +98,7 @@ func (f *flags) set() *flag.FlagSet {
 	})
 	f.setEnqueueFlags(s)
 	s.BoolVar(&f.down, "down", false, "return the tables to the format of the previous release")
+	f.keys.addTo(s)
 	s.Func("watch", "let programs watch the records of this `DEFINITION`; may be repeated", addDefinition(&f.watch))
 	s.Func("unwatch", "stop noting the changes of this `DEFINITION`; may be repeated", addDefinition(&f.unwatch))
 	s.StringVar(&f.tool, "tool", "", "add migration files to FOLDER, for this `TOOL`: goose, golang-migrate or atlas")

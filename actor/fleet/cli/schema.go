@@ -23,8 +23,8 @@ func migrate(c *call) error {
 	if c.db == "" {
 		return errWhichDatabase
 	}
-	if c.down && len(c.watch)+len(c.unwatch) > 0 {
-		return usagef("-down removes all watches, so it goes with neither -watch nor -unwatch")
+	if c.down && len(c.watch)+len(c.unwatch)+c.keys.count() > 0 {
+		return usagef("-down removes all keys and watches, so it goes with none of their flags")
 	}
 	a, change, done := creating, c.migrateUp, "The tables are up to date."
 	if c.down {
@@ -61,7 +61,7 @@ func (c *call) migrateUp(ctx context.Context, eng engine.Engine) error {
 			return fmt.Errorf("watch %q: %w", definition, err)
 		}
 	}
-	return nil
+	return c.migrateKeys(ctx, eng)
 }
 
 // addDefinition returns the function of a flag that names a definition, and may be repeated.

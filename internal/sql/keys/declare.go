@@ -123,14 +123,19 @@ func changeOf(eng engine.Engine, command string, stmts ...engine.Statement) decl
 	return declared.Change{Command: command, Statements: append([]engine.Statement{renewal}, stmts...)}
 }
 
-// Drop removes the declarations of a field, and its keys.
-func Drop(ctx context.Context, eng engine.Engine, f Field) error {
+// Drop removes the declarations of a field, and its keys. It also finishes an interrupted call.
+func Drop(ctx context.Context, eng engine.Engine, f Field) (wasDeclared bool, err error) {
 	exists, err := declared.Keys.Exists(ctx, eng)
 	if !exists {
-		return err
+		return false, err
 	}
+	all, err := Declarations(ctx, eng)
+	if err != nil {
+		return false, err
+	}
+	wasDeclared = slices.ContainsFunc(all, func(d Declaration) bool { return d.Field == f })
 	const sql = `DELETE FROM quorate_fields WHERE definition_id=? AND field=?`
-	return withdraw(ctx, eng, "", engine.Statement{Name: "declare key", SQL: sql, Args: query.Args(engine.Text, f.Definition, f.Name)})
+	return wasDeclared, withdraw(ctx, eng, "", engine.Statement{Name: "declare key", SQL: sql, Args: query.Args(engine.Text, f.Definition, f.Name)})
 }
 
 func withdraw(ctx context.Context, eng engine.Engine, command string, withdrawal engine.Statement) error {

@@ -28,8 +28,9 @@ var (
 	// sharedTables are Quorate's, although their names do not say so.
 	sharedTables = []string{"executions", "outbox", "processed_events", "timers", "spawns", "trace"}
 	// localTables describe one database or one transaction, and are not copied. Without the tables of watches, the
-	// positions of the source count as lost.
-	localTables = append(declared.Watch.Component.Tables(), "quorate_schema", "quorate_migrations", "quorate_lost", "quorate_forwarded", journalTable)
+	// positions of the source count as lost. The keys are built again: see keys.go.
+	localTables = slices.Concat(declared.Watch.Component.Tables(), declared.Keys.Component.Tables(),
+		[]string{"quorate_schema", "quorate_migrations", "quorate_lost", "quorate_forwarded", journalTable})
 )
 
 func (t table) holdsData() bool {
@@ -159,7 +160,9 @@ func sameVersions(ctx context.Context, from, to database) error {
 	if err != nil {
 		return err
 	}
-	delete(have, declared.Watch.Component.Name)
+	for _, set := range declared.All {
+		delete(have, set.Component.Name)
+	}
 	for component, version := range have {
 		if version != want[component] {
 			return fmt.Errorf(`%w: the tables of %s have version %d in the source and %d in the target: run "quorate migrate" on the source, with this version of quorate or a newer one`,

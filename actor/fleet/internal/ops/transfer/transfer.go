@@ -101,6 +101,9 @@ func (c *copier) run(ctx context.Context) error {
 	if err := c.verify(ctx, want); err != nil {
 		return err
 	}
+	if err := c.rebuildKeys(ctx); err != nil {
+		return err
+	}
 	if err := c.copyIdentity(ctx); err != nil {
 		return err
 	}

@@ -32,6 +32,7 @@ func (w *world) play() {
 	w.playWorkspaces()
 	w.playRare()
 	w.playHistory()
+	w.playKeys()
 }
 
 // scene names what the statements from now on belong to.

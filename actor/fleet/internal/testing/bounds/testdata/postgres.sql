@@ -190,6 +190,9 @@ WHERE name IS NULL AND (attempts+retry_at+parked>0 OR error<>'');
 CREATE INDEX IF NOT EXISTS quorate_inbox_tried ON quorate_inbox(execution_id) WHERE retry_at>0 AND parked=0;
 
 -- schema
+CREATE INDEX IF NOT EXISTS quorate_keys_value ON quorate_keys(name,value,execution_id);
+
+-- schema
 CREATE INDEX IF NOT EXISTS quorate_labels_value ON quorate_labels(name,value,execution_id);
 
 -- schema
@@ -1545,6 +1548,12 @@ CREATE TABLE IF NOT EXISTS quorate_erasing(
 );
 
 -- schema
+CREATE TABLE IF NOT EXISTS quorate_fields(
+  definition_id TEXT COLLATE "C" NOT NULL,field TEXT COLLATE "C" NOT NULL,is_unique BIGINT NOT NULL,
+    name TEXT COLLATE "C" NOT NULL UNIQUE,ready BIGINT NOT NULL,PRIMARY KEY(definition_id,field,is_unique)
+);
+
+-- schema
 CREATE TABLE IF NOT EXISTS quorate_history(
   execution_id text COLLATE "C" NOT NULL,ending text COLLATE "C" NOT NULL,place bigint NOT NULL,
     definition_id text COLLATE "C" NOT NULL,finished bigint NOT NULL,job_key text COLLATE "C",parent text COLLATE "C",
@@ -1566,6 +1575,15 @@ CREATE TABLE IF NOT EXISTS quorate_inbox(
 CREATE TABLE IF NOT EXISTS quorate_journal(
   execution_id text COLLATE "C" NOT NULL,place bigint NOT NULL,data text COLLATE "C" NOT NULL,PRIMARY KEY(execution_id,place)
 );
+
+-- schema
+CREATE TABLE IF NOT EXISTS quorate_keys(
+  execution_id TEXT COLLATE "C" NOT NULL,name TEXT COLLATE "C" NOT NULL,value TEXT COLLATE "C" NOT NULL,
+    PRIMARY KEY(execution_id,name)
+);
+
+-- schema
+CREATE TABLE IF NOT EXISTS quorate_keys_changed(id BIGINT NOT NULL PRIMARY KEY);
 
 -- schema
 CREATE TABLE IF NOT EXISTS quorate_labels(
@@ -1725,7 +1743,48 @@ CREATE TABLE IF NOT EXISTS trace(
 );
 
 -- schema
+CREATE UNIQUE INDEX IF NOT EXISTS quorate_keys_unique ON quorate_keys(value,name) WHERE name>='u';
+
+-- schema
 CREATE UNIQUE INDEX IF NOT EXISTS quorate_ws_events_id ON quorate_ws_events(tenant_id,workspace_id,event_id);
+
+-- schema
+DELETE FROM quorate_migrations WHERE component='keys';
+
+-- schema
+DO $$BEGIN LOCK TABLE executions IN SHARE MODE; END$$;
+
+-- schema
+DO $$DECLARE unwanted record;
+BEGIN
+	FOR unwanted IN SELECT DISTINCT g.target,g.role FROM (SELECT o.*,a.grantee,a.privilege_type AS privilege,CASE WHEN a.grantee=0 THEN 'PUBLIC' ELSE a.grantee::regrole::text END AS role FROM (SELECT relname::text AS name,'TABLE '||oid::regclass AS target,relnamespace AS home,relowner AS owner,coalesce(relacl,acldefault('r',relowner)) AS acl,NOT EXISTS(SELECT 1 FROM pg_options_to_table(reloptions) WHERE CASE WHEN option_name='security_invoker' THEN option_value::boolean END) AS as_owner FROM pg_class WHERE relname=ANY('{quorate_keys,quorate_keys_changed,quorate_fields}'::name[]) AND relkind IN ('r','p','v') AND pg_table_is_visible(oid) UNION ALL SELECT proname::text,'FUNCTION '||oid::regprocedure,pronamespace,proowner,coalesce(proacl,acldefault('f',proowner)),true FROM pg_proc WHERE proname=ANY('{quorate_keys,quorate_keys_changed,quorate_fields}'::name[]) AND prosecdef AND pg_function_is_visible(oid)) o,aclexplode(o.acl) a) g WHERE g.grantee<>g.owner AND EXISTS(SELECT 1 FROM pg_class t WHERE t.oid IN (to_regclass('executions'),to_regclass('quorate_inbox')) AND CASE WHEN has_table_privilege(g.grantee,t.oid,'SELECT') THEN t.relrowsecurity AND NOT EXISTS(SELECT 1 FROM pg_roles r WHERE r.oid=g.grantee AND (r.rolbypassrls OR pg_has_role(r.oid,t.relowner,'USAGE'))) AND NOT EXISTS(SELECT 1 FROM pg_policy y WHERE y.polrelid=t.oid AND y.polpermissive AND y.polcmd IN ('*','r') AND EXISTS(SELECT 1 FROM unnest(y.polroles) named WHERE CASE WHEN named=0 THEN true WHEN g.grantee<>0 THEN pg_has_role(g.grantee,named,'USAGE') END) AND true) ELSE EXISTS(SELECT 1 FROM pg_default_acl d,aclexplode(d.defaclacl) n WHERE d.defaclobjtype='r' AND d.defaclrole=g.owner AND d.defaclnamespace IN (0,g.home) AND n.grantee=g.grantee AND n.privilege_type='SELECT') END) LOOP
+		EXECUTE format('REVOKE ALL ON %s FROM %s',unwanted.target,unwanted.role);
+	END LOOP;
+END$$;
+
+-- schema
+DO $$DECLARE wanted record;
+BEGIN
+	FOR wanted IN SELECT g.privilege,g.role FROM (SELECT o.*,a.grantee,a.privilege_type AS privilege,CASE WHEN a.grantee=0 THEN 'PUBLIC' ELSE a.grantee::regrole::text END AS role FROM (SELECT relname::text AS name,'TABLE '||oid::regclass AS target,relnamespace AS home,relowner AS owner,coalesce(relacl,acldefault('r',relowner)) AS acl,NOT EXISTS(SELECT 1 FROM pg_options_to_table(reloptions) WHERE CASE WHEN option_name='security_invoker' THEN option_value::boolean END) AS as_owner FROM pg_class WHERE relname=ANY('{executions}'::name[]) AND relkind IN ('r','p','v') AND pg_table_is_visible(oid) UNION ALL SELECT proname::text,'FUNCTION '||oid::regprocedure,pronamespace,proowner,coalesce(proacl,acldefault('f',proowner)),true FROM pg_proc WHERE proname=ANY('{executions}'::name[]) AND prosecdef AND pg_function_is_visible(oid)) o,aclexplode(o.acl) a) g WHERE g.privilege IN ('SELECT','INSERT','UPDATE','DELETE') AND g.grantee<>(SELECT relowner FROM pg_class WHERE oid='quorate_fields'::regclass) AND EXISTS(SELECT 1 FROM pg_class t WHERE t.oid='executions'::regclass AND (NOT t.relrowsecurity OR EXISTS(SELECT 1 FROM pg_roles r WHERE r.oid=g.grantee AND (r.rolbypassrls OR pg_has_role(r.oid,t.relowner,'USAGE'))) OR EXISTS(SELECT 1 FROM pg_policy y WHERE y.polrelid=t.oid AND EXISTS(SELECT 1 FROM unnest(y.polroles) named WHERE CASE WHEN named=0 THEN true WHEN g.grantee<>0 THEN pg_has_role(g.grantee,named,'USAGE') END) AND y.polpermissive AND y.polcmd='*' AND (pg_get_expr(y.polqual,y.polrelid)='true' OR regexp_replace(regexp_replace(pg_get_expr(y.polqual,y.polrelid),'''(?:[^'']|'''')*''','#','g'),'::name|::text|[][() ]','','g')~'^((CURRENT_USER|CURRENT_ROLE|SESSION_USER|USER)=(#|ANYARRAY#(,#)*)|#=(CURRENT_USER|CURRENT_ROLE|SESSION_USER|USER))(OR((CURRENT_USER|CURRENT_ROLE|SESSION_USER|USER)=(#|ANYARRAY#(,#)*)|#=(CURRENT_USER|CURRENT_ROLE|SESSION_USER|USER)))*$' AND ARRAY[quote_literal(pg_get_userbyid(g.grantee))] IN (SELECT regexp_matches(pg_get_expr(y.polqual,y.polrelid),'''(?:[^'']|'''')*''','g')))) AND NOT EXISTS(SELECT 1 FROM pg_policy y WHERE y.polrelid=t.oid AND EXISTS(SELECT 1 FROM unnest(y.polroles) named WHERE CASE WHEN named=0 THEN true WHEN g.grantee<>0 THEN pg_has_role(g.grantee,named,'USAGE') END) AND NOT y.polpermissive))) LOOP
+		EXECUTE format('GRANT %s ON quorate_fields TO %s',wanted.privilege,wanted.role);
+	END LOOP;
+END$$;
+
+-- schema
+DO $$DECLARE wanted record;
+BEGIN
+	FOR wanted IN SELECT g.privilege,g.role FROM (SELECT o.*,a.grantee,a.privilege_type AS privilege,CASE WHEN a.grantee=0 THEN 'PUBLIC' ELSE a.grantee::regrole::text END AS role FROM (SELECT relname::text AS name,'TABLE '||oid::regclass AS target,relnamespace AS home,relowner AS owner,coalesce(relacl,acldefault('r',relowner)) AS acl,NOT EXISTS(SELECT 1 FROM pg_options_to_table(reloptions) WHERE CASE WHEN option_name='security_invoker' THEN option_value::boolean END) AS as_owner FROM pg_class WHERE relname=ANY('{executions}'::name[]) AND relkind IN ('r','p','v') AND pg_table_is_visible(oid) UNION ALL SELECT proname::text,'FUNCTION '||oid::regprocedure,pronamespace,proowner,coalesce(proacl,acldefault('f',proowner)),true FROM pg_proc WHERE proname=ANY('{executions}'::name[]) AND prosecdef AND pg_function_is_visible(oid)) o,aclexplode(o.acl) a) g WHERE g.privilege IN ('SELECT','INSERT','UPDATE','DELETE') AND g.grantee<>(SELECT relowner FROM pg_class WHERE oid='quorate_keys'::regclass) AND EXISTS(SELECT 1 FROM pg_class t WHERE t.oid='executions'::regclass AND (NOT t.relrowsecurity OR EXISTS(SELECT 1 FROM pg_roles r WHERE r.oid=g.grantee AND (r.rolbypassrls OR pg_has_role(r.oid,t.relowner,'USAGE'))) OR EXISTS(SELECT 1 FROM pg_policy y WHERE y.polrelid=t.oid AND EXISTS(SELECT 1 FROM unnest(y.polroles) named WHERE CASE WHEN named=0 THEN true WHEN g.grantee<>0 THEN pg_has_role(g.grantee,named,'USAGE') END) AND y.polpermissive AND y.polcmd='*' AND (pg_get_expr(y.polqual,y.polrelid)='true' OR regexp_replace(regexp_replace(pg_get_expr(y.polqual,y.polrelid),'''(?:[^'']|'''')*''','#','g'),'::name|::text|[][() ]','','g')~'^((CURRENT_USER|CURRENT_ROLE|SESSION_USER|USER)=(#|ANYARRAY#(,#)*)|#=(CURRENT_USER|CURRENT_ROLE|SESSION_USER|USER))(OR((CURRENT_USER|CURRENT_ROLE|SESSION_USER|USER)=(#|ANYARRAY#(,#)*)|#=(CURRENT_USER|CURRENT_ROLE|SESSION_USER|USER)))*$' AND ARRAY[quote_literal(pg_get_userbyid(g.grantee))] IN (SELECT regexp_matches(pg_get_expr(y.polqual,y.polrelid),'''(?:[^'']|'''')*''','g')))) AND NOT EXISTS(SELECT 1 FROM pg_policy y WHERE y.polrelid=t.oid AND EXISTS(SELECT 1 FROM unnest(y.polroles) named WHERE CASE WHEN named=0 THEN true WHEN g.grantee<>0 THEN pg_has_role(g.grantee,named,'USAGE') END) AND NOT y.polpermissive))) LOOP
+		EXECUTE format('GRANT %s ON quorate_keys TO %s',wanted.privilege,wanted.role);
+	END LOOP;
+END$$;
+
+-- schema
+DO $$DECLARE wanted record;
+BEGIN
+	FOR wanted IN SELECT g.privilege,g.role FROM (SELECT o.*,a.grantee,a.privilege_type AS privilege,CASE WHEN a.grantee=0 THEN 'PUBLIC' ELSE a.grantee::regrole::text END AS role FROM (SELECT relname::text AS name,'TABLE '||oid::regclass AS target,relnamespace AS home,relowner AS owner,coalesce(relacl,acldefault('r',relowner)) AS acl,NOT EXISTS(SELECT 1 FROM pg_options_to_table(reloptions) WHERE CASE WHEN option_name='security_invoker' THEN option_value::boolean END) AS as_owner FROM pg_class WHERE relname=ANY('{executions}'::name[]) AND relkind IN ('r','p','v') AND pg_table_is_visible(oid) UNION ALL SELECT proname::text,'FUNCTION '||oid::regprocedure,pronamespace,proowner,coalesce(proacl,acldefault('f',proowner)),true FROM pg_proc WHERE proname=ANY('{executions}'::name[]) AND prosecdef AND pg_function_is_visible(oid)) o,aclexplode(o.acl) a) g WHERE g.privilege IN ('SELECT','INSERT','UPDATE','DELETE') AND g.grantee<>(SELECT relowner FROM pg_class WHERE oid='quorate_keys_changed'::regclass) AND EXISTS(SELECT 1 FROM pg_class t WHERE t.oid='executions'::regclass AND (NOT t.relrowsecurity OR EXISTS(SELECT 1 FROM pg_roles r WHERE r.oid=g.grantee AND (r.rolbypassrls OR pg_has_role(r.oid,t.relowner,'USAGE'))) OR EXISTS(SELECT 1 FROM pg_policy y WHERE y.polrelid=t.oid AND EXISTS(SELECT 1 FROM unnest(y.polroles) named WHERE CASE WHEN named=0 THEN true WHEN g.grantee<>0 THEN pg_has_role(g.grantee,named,'USAGE') END) AND y.polpermissive AND y.polcmd='*' AND (pg_get_expr(y.polqual,y.polrelid)='true' OR regexp_replace(regexp_replace(pg_get_expr(y.polqual,y.polrelid),'''(?:[^'']|'''')*''','#','g'),'::name|::text|[][() ]','','g')~'^((CURRENT_USER|CURRENT_ROLE|SESSION_USER|USER)=(#|ANYARRAY#(,#)*)|#=(CURRENT_USER|CURRENT_ROLE|SESSION_USER|USER))(OR((CURRENT_USER|CURRENT_ROLE|SESSION_USER|USER)=(#|ANYARRAY#(,#)*)|#=(CURRENT_USER|CURRENT_ROLE|SESSION_USER|USER)))*$' AND ARRAY[quote_literal(pg_get_userbyid(g.grantee))] IN (SELECT regexp_matches(pg_get_expr(y.polqual,y.polrelid),'''(?:[^'']|'''')*''','g')))) AND NOT EXISTS(SELECT 1 FROM pg_policy y WHERE y.polrelid=t.oid AND EXISTS(SELECT 1 FROM unnest(y.polroles) named WHERE CASE WHEN named=0 THEN true WHEN g.grantee<>0 THEN pg_has_role(g.grantee,named,'USAGE') END) AND NOT y.polpermissive))) LOOP
+		EXECUTE format('GRANT %s ON quorate_keys_changed TO %s',wanted.privilege,wanted.role);
+	END LOOP;
+END$$;
 
 -- schema
 DO $do$BEGIN
@@ -1925,6 +1984,78 @@ IF is_new THEN
 	EXECUTE format('REVOKE ALL ON FUNCTION %s FROM PUBLIC',signature);
 END IF;
 END$do$;
+
+-- schema
+DO $do$DECLARE
+	signature text:=quote_ident(current_schema())||'.quorate_set_keys()';
+	is_new boolean:=to_regprocedure(signature) IS NULL;
+	holder regrole;
+BEGIN
+EXECUTE $$CREATE OR REPLACE FUNCTION quorate_set_keys() RETURNS trigger SET enable_seqscan=off LANGUAGE plpgsql SECURITY DEFINER SET search_path=pg_catalog,pg_temp AS $$||quote_literal(format(
+$$DECLARE context text; names text[]; fields text[]; keys text[];
+BEGIN
+	IF current_setting('transaction_isolation')<>'read committed' THEN
+		INSERT INTO %3$s VALUES(1) ON CONFLICT DO NOTHING;
+	END IF;
+	context:=%4$s(NEW.data,'context');
+	SELECT array_agg(name),array_agg(field),array_agg(%4$s(context,field)) INTO names,fields,keys
+		FROM %1$s WHERE definition_id=NEW.definition_id COLLATE "C";
+	DELETE FROM %2$s WHERE execution_id=coalesce(OLD.id,NEW.id) COLLATE "C"
+		AND (OLD.id<>NEW.id OR value IS DISTINCT FROM keys[array_position(names,name)]);
+	FOR i IN 1..coalesce(cardinality(names),0) LOOP
+		CONTINUE WHEN coalesce(keys[i],'')='' OR names[i]=ANY(ARRAY(SELECT name FROM %2$s WHERE execution_id=NEW.id COLLATE "C"));
+		IF octet_length(keys[i])>1024 THEN
+			RAISE check_violation USING MESSAGE='quorate: the key is too long in the field '||fields[i];
+		END IF;
+		INSERT INTO %2$s VALUES(NEW.id,names[i],keys[i]) ON CONFLICT DO NOTHING;
+		IF NOT FOUND THEN
+			RAISE unique_violation USING MESSAGE='quorate: another record has this key in the field '||fields[i];
+		END IF;
+	END LOOP;
+	RETURN NULL;
+END$$,
+(SELECT relnamespace::regnamespace FROM pg_class WHERE oid='quorate_fields'::regclass)||'.quorate_fields',
+(SELECT relnamespace::regnamespace FROM pg_class WHERE oid='quorate_keys'::regclass)||'.quorate_keys',
+(SELECT relnamespace::regnamespace FROM pg_class WHERE oid='quorate_keys_changed'::regclass)||'.quorate_keys_changed',
+(SELECT pronamespace::regnamespace FROM pg_proc WHERE oid='quorate_json(text,text)'::regprocedure)||'.quorate_json'));
+EXECUTE format('REVOKE ALL ON FUNCTION %s FROM PUBLIC',signature);
+FOR holder IN SELECT a.grantee FROM pg_proc p,aclexplode(p.proacl) a WHERE p.oid=to_regprocedure(signature) AND a.grantee<>p.proowner LOOP
+	EXECUTE format('REVOKE ALL ON FUNCTION %s FROM %s CASCADE',signature,holder);
+END LOOP;
+END$do$;
+
+-- schema
+DO $do$DECLARE list text; arguments text; t record;
+BEGIN
+LOCK TABLE executions IN SHARE ROW EXCLUSIVE MODE;
+LOCK TABLE quorate_fields IN SHARE MODE;
+SELECT format('ANY(%L::text[])',array_agg(definition_id)),string_agg(quote_literal(definition_id),',') INTO list,arguments
+	FROM (SELECT DISTINCT definition_id FROM quorate_fields ORDER BY 1) d;
+IF arguments IS NULL THEN
+	DROP FUNCTION IF EXISTS quorate_set_keys() CASCADE;
+	RETURN;
+END IF;
+FOR t IN VALUES
+	('quorate_keys_inserted','INSERT','NEW.definition_id='||list),
+	('quorate_keys_deleted','DELETE','OLD.definition_id='||list),
+	('quorate_keys_updated','UPDATE OF id,definition_id,data','NEW.definition_id='||list||' OR OLD.definition_id='||list)
+LOOP
+	EXECUTE format('CREATE OR REPLACE TRIGGER %s AFTER %s ON executions FOR EACH ROW WHEN (%s) EXECUTE FUNCTION quorate_set_keys(%s)',
+		t.column1,t.column2,t.column3,arguments);
+END LOOP;
+END$do$;
+
+-- schema
+DROP FUNCTION IF EXISTS quorate_set_keys() CASCADE;
+
+-- schema
+DROP TABLE IF EXISTS quorate_fields;
+
+-- schema
+DROP TABLE IF EXISTS quorate_keys;
+
+-- schema
+DROP TABLE IF EXISTS quorate_keys_changed;
 
 -- DELETE quorate_cache
 DELETE FROM quorate_cache WHERE space=?1;
@@ -2461,6 +2592,9 @@ VALUES(?1,?2,0,'',0,0,'',0)
 ON CONFLICT(tenant_id,workspace_id) DO UPDATE
 SET head_seq=quorate_ws_workspaces.head_seq;
 
+-- SELECT
+SELECT 1 AS one WHERE to_regclass('quorate_fields') IS NOT NULL;
+
 -- SELECT json_each_text
 SELECT coalesce(string_agg(b.word||':'||b.bits,' ' ORDER BY b.word),'') AS tied
 FROM (
@@ -2590,7 +2724,8 @@ SELECT 'moved:functions'
 FROM (
   VALUES('quorate_receive','quorate_received'),('quorate_deleted','quorate_journal'),('quorate_deleted','quorate_history'),
     ('quorate_drop_stream','quorate_streams'),('quorate_drop_stream','quorate_inbox'),('quorate_drop_stream','executions'),
-    ('quorate_send','quorate_inbox'),('quorate_send','quorate_sent')
+    ('quorate_send','quorate_inbox'),('quorate_send','quorate_sent'),('quorate_set_keys','quorate_fields'),
+    ('quorate_set_keys','quorate_keys'),('quorate_set_keys','quorate_keys_changed'),('quorate_changed','quorate_changes')
 ) d(function,name)
   JOIN pg_proc p ON p.proname=d.function::name
   JOIN pg_class c ON c.oid=to_regclass(d.name)
@@ -2624,6 +2759,45 @@ SELECT i.relnamespace::regnamespace||'.quorate_inbox' AS inbox,s.relnamespace::r
   (pg_identify_object('pg_proc'::regclass,to_regprocedure('quorate_json(text,text)'),0)).schema||'.quorate_json' AS json_function
 FROM pg_class i,pg_class s
 WHERE i.oid='quorate_inbox'::regclass AND s.oid='quorate_sent'::regclass;
+
+-- SELECT pg_trigger
+SELECT d.definition_id AS id,
+  CASE
+    WHEN (
+      SELECT count(*)
+      FROM pg_trigger
+      WHERE tgrelid='executions'::regclass
+        AND tgname IN ('quorate_keys_inserted','quorate_keys_deleted','quorate_keys_updated')
+        AND tgenabled IN ('O','A')
+        AND position(
+          decode('00','hex')||convert_to(d.definition_id,getdatabaseencoding())||decode('00','hex') IN decode('00','hex')||tgargs
+        )>0
+    )=3
+      THEN 1
+    ELSE 0
+  END AS served
+FROM (SELECT DISTINCT definition_id FROM quorate_fields) d
+ORDER BY 1;
+
+-- SELECT pg_trigger
+SELECT f.definition_id AS definition_id,f.field AS field,f.is_unique AS is_unique,
+  CASE
+    WHEN (
+      SELECT count(*)
+      FROM pg_trigger
+      WHERE tgrelid='executions'::regclass
+        AND tgname IN ('quorate_keys_inserted','quorate_keys_deleted','quorate_keys_updated')
+        AND tgenabled IN ('O','A')
+        AND position(
+          decode('00','hex')||convert_to(f.definition_id,getdatabaseencoding())||decode('00','hex') IN decode('00','hex')||tgargs
+        )>0
+    )=3
+      THEN f.ready
+    ELSE 0
+  END AS ready,
+  f.name AS name
+FROM quorate_fields f
+ORDER BY 1,2,3;
 
 -- SELECT quorate_cache
 SELECT 't' AS value,expires,took,version,expires-?3 AS remaining,until-?3 AS reserve,written-?3 AS ahead
@@ -2670,6 +2844,9 @@ SELECT holder,lease,acquired,renewed,expires,transitions,term,version,metadata,e
 FROM quorate_elections
 WHERE name=?1;
 
+-- SELECT quorate_fields
+SELECT 1 AS one FROM quorate_fields WHERE 1=0;
+
 -- SELECT quorate_inbox
 SELECT q.n,
   greatest(
@@ -2686,6 +2863,12 @@ SELECT q.n,
   END,
   (extract(epoch FROM clock_timestamp())*1000000)::bigint
 FROM (SELECT (SELECT last_value-(NOT is_called)::int FROM quorate_inbox_seq_seq) AS n OFFSET 0) q;
+
+-- SELECT quorate_keys
+SELECT 1 AS one FROM quorate_keys WHERE 1=0;
+
+-- SELECT quorate_keys_changed
+SELECT 1 AS one FROM quorate_keys_changed WHERE 1=0;
 
 -- SELECT quorate_limits
 SELECT 1 AS one FROM quorate_limits WHERE 1=0;
@@ -3639,6 +3822,23 @@ WHERE tenant_id=?1
 
 -- UPDATE quorate_ws_workspaces
 UPDATE quorate_ws_workspaces SET hold=?3,hold_us=?4,revision=revision+1 WHERE tenant_id=?1 AND workspace_id=?2 AND hold IN ('',?5);
+
+-- absent key
+WITH w(id,definition,field,value) AS (VALUES (?,?,?,?)),
+  p AS (
+    INSERT INTO quorate_keys(execution_id,name,value)
+    SELECT w.id,
+      (
+        SELECT f.name FROM quorate_fields f WHERE f.definition_id=w.definition AND f.field=w.field AND f.ready=1 AND f.is_unique=1
+      ),
+      substr(w.value,2)
+    FROM w
+    ON CONFLICT DO NOTHING
+    RETURNING 1
+  )
+SELECT ('quorate repeats a transaction, because a key has been taken: '||count(*))::int
+FROM p
+HAVING count(*)<(SELECT count(*) FROM w);
 
 -- ack outbox
 DELETE FROM outbox WHERE seq IN (?);
@@ -5581,6 +5781,9 @@ VALUES(?1,?2,?3,?4)
 ON CONFLICT(execution_id,call_id,expires) DO UPDATE
 SET data=excluded.data
 WHERE quorate_replies.data=excluded.data;
+
+-- clock
+SELECT CAST(?1 AS BIGINT)/1000 AS now;
 
 -- count
 SELECT count(*) AS n
@@ -7974,6 +8177,36 @@ END
 ON CONFLICT(id) DO NOTHING
 RETURNING id;
 
+-- declare key
+DELETE
+FROM quorate_fields
+WHERE is_unique=0 AND (definition_id,field) IN (SELECT definition_id,field FROM quorate_fields WHERE name=? AND is_unique=1);
+
+-- declare key
+DELETE FROM quorate_fields WHERE definition_id=? AND field=?;
+
+-- declare key
+INSERT INTO quorate_fields(definition_id,field,is_unique,name,ready) VALUES(?,?,?,?,0) ON CONFLICT DO NOTHING;
+
+-- declare key
+UPDATE quorate_fields
+SET ready=0,name=substr(name,1,13)||?
+WHERE NOT (
+  SELECT count(*)
+  FROM pg_trigger
+  WHERE tgrelid='executions'::regclass
+    AND tgname IN ('quorate_keys_inserted','quorate_keys_deleted','quorate_keys_updated')
+    AND tgenabled IN ('O','A')
+    AND position(
+      decode('00','hex')||convert_to(
+        quorate_fields.definition_id,getdatabaseencoding()
+      )||decode('00','hex') IN decode('00','hex')||tgargs
+    )>0
+)=3;
+
+-- declare key
+UPDATE quorate_fields SET ready=1 WHERE name=?;
+
 -- defer
 WITH w(
   seq,id,fingerprint,attempts,crashes,retry_at,parked,error,exhausted_after,exhausted_by,max_attempts,earlier_errors,noted
@@ -9086,6 +9319,13 @@ WHERE ctid=ANY(
   )
 );
 
+-- expired
+SELECT l.value AS at,l.execution_id AS id
+FROM quorate_labels l CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+WHERE l.name='.expires' AND (l.value,l.execution_id)>(?,substr(?,2))
+ORDER BY l.value,l.execution_id
+LIMIT ?;
+
 -- expired dead letters
 SELECT count(*) AS n,max(seq) AS last
 FROM (
@@ -9697,6 +9937,23 @@ WHERE execution_id IN (substr(?,2))
     FROM executions e
     WHERE e.id=q.execution_id
   );
+
+-- fill keys
+INSERT INTO quorate_keys(execution_id,name,value)
+SELECT id,?1,v
+FROM (
+  SELECT id,nullif(quorate_json(quorate_json(data,'context'),?2),'') AS v
+  FROM (
+    SELECT x.quorate_list AS list,x.id COLLATE "C" AS id,x.data AS data
+    FROM executions x CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+    WHERE x.definition_id=(SELECT definition_id COLLATE "default" FROM quorate_fields WHERE name=?1 AND ready=0)
+      AND (x.quorate_list,x.id COLLATE "C")>(?3,substr(?4,2))
+    ORDER BY x.quorate_list,x.id COLLATE "C"
+    LIMIT 250 FOR SHARE OF x
+  ) e OFFSET 0
+) k
+WHERE octet_length(v)<=…
+ON CONFLICT DO NOTHING;
 
 -- find earlier job
 SELECT place AS place,definition_id AS definition,finished AS finished,data AS data
@@ -11943,6 +12200,12 @@ WHERE true
 ON CONFLICT(execution_id,place) DO UPDATE
 SET data=excluded.data;
 
+-- key name
+SELECT 1 AS ready
+WHERE (
+  SELECT f.name FROM quorate_fields f WHERE f.definition_id=? AND f.field=? AND f.ready=1 ORDER BY f.is_unique DESC LIMIT 1
+) IS NOT NULL;
+
 -- keys at ids
 WITH v(x,lo,hi) AS (VALUES (substr(?,2),CAST(? AS BIGINT),CAST(? AS BIGINT))),k(z) AS (VALUES ('failed'),('done'))
 SELECT e.quorate_moved AS moved,e.id AS id
@@ -11971,6 +12234,9 @@ FROM v
       AND q.seq-0 BETWEEN v.lo-1125899906842624
       AND v.hi-1125899906842624 OFFSET 0
   ) q;
+
+-- keys changed
+INSERT INTO quorate_keys_changed(id) VALUES(1) ON CONFLICT(id) DO UPDATE SET id=1;
 
 -- keys of events
 WITH w(id,a,b) AS (VALUES (?,?,?))
@@ -12273,6 +12539,101 @@ SELECT ledger AS ledger FROM quorate_permits WHERE definition_id=?1 AND name=?2 
 
 -- limit uses
 SELECT name AS name FROM quorate_permits WHERE definition_id=?1 AND group_id=?2 AND until>?3 ORDER BY name;
+
+-- list
+SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
+  e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token
+FROM (
+  SELECT e.id AS id
+  FROM (
+    (
+      SELECT l.name,l.execution_id
+      FROM quorate_keys l CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+      WHERE l.name=ANY(
+        ARRAY[(
+          SELECT f.name
+          FROM quorate_fields f
+          WHERE f.definition_id=? AND f.field=? AND f.ready=1
+          ORDER BY f.is_unique DESC
+          LIMIT 1
+        )]
+      )
+        AND l.value=?
+      ORDER BY l.name,l.execution_id
+    )
+  ) l
+    CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id COLLATE "C"=l.execution_id OFFSET 0) e
+  WHERE true AND e.definition_id=? AND e.quorate_list IN (?)
+  ORDER BY l.name,l.execution_id
+  LIMIT ?
+) q
+  CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
+ORDER BY e.id COLLATE "C";
+
+-- list
+SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
+  e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token
+FROM (
+  SELECT e.id AS id
+  FROM (
+    (
+      SELECT l.name,l.execution_id
+      FROM quorate_keys l CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+      WHERE l.name=ANY(
+        ARRAY[(
+          SELECT f.name
+          FROM quorate_fields f
+          WHERE f.definition_id=? AND f.field=? AND f.ready=1
+          ORDER BY f.is_unique DESC
+          LIMIT 1
+        )]
+      )
+        AND l.value=?
+      ORDER BY l.name,l.execution_id
+    )
+  ) l
+    CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id COLLATE "C"=l.execution_id OFFSET 0) e
+  WHERE true AND e.definition_id=? AND e.quorate_list IN (?) AND l.execution_id>?
+  ORDER BY l.name,l.execution_id
+  LIMIT ?
+) q
+  CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
+ORDER BY e.id COLLATE "C";
+
+-- list
+SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
+  e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token
+FROM (
+  SELECT e.id AS id
+  FROM (
+    (
+      SELECT l.name,l.execution_id
+      FROM quorate_labels l CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+      WHERE l.name=ANY(ARRAY[?]) AND l.value=?
+      ORDER BY l.name,l.execution_id
+    )
+  ) l
+    CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id COLLATE "C"=l.execution_id OFFSET 0) e
+  WHERE true
+    AND (
+      SELECT o.value
+      FROM quorate_keys o
+      WHERE o.execution_id=l.execution_id
+        AND o.name||''=(
+          SELECT f.name
+          FROM quorate_fields f
+          WHERE f.definition_id=? AND f.field=? AND f.ready=1
+          ORDER BY f.is_unique DESC
+          LIMIT 1
+        )
+    ) IN (?)
+    AND e.definition_id=?
+    AND e.quorate_list IN (?)
+  ORDER BY l.name,l.execution_id
+  LIMIT ?
+) q
+  CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
+ORDER BY e.id COLLATE "C";
 
 -- list
 SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
@@ -13016,6 +13377,27 @@ SELECT e.id AS id,e.version AS version,e.commit_token AS token,e.definition_id A
   e.quorate_moved AS moved,e.data AS data
 FROM w JOIN executions e ON e.id=ANY(ARRAY[w.id]);
 
+-- load by key
+WITH w(n,definition,field,value) AS (VALUES (?,?,?,?))
+SELECT w.n AS n,e.id AS id,e.version AS version,e.commit_token AS token,e.definition_id AS definition,
+  e.quorate_created AS created,e.quorate_moved AS moved,e.data AS data
+FROM w
+  LEFT JOIN LATERAL (
+    SELECT *
+    FROM executions x
+    WHERE x.id COLLATE "C"=(
+      SELECT k.execution_id
+      FROM quorate_keys k
+      WHERE k.name=(
+        SELECT f.name FROM quorate_fields f WHERE f.definition_id=w.definition AND f.field=w.field AND f.ready=1 AND f.is_unique=1
+      )
+        AND k.value=substr(w.value,2)
+    ) OFFSET 0
+  ) e ON true
+WHERE (
+  SELECT f.name FROM quorate_fields f WHERE f.definition_id=w.definition AND f.field=w.field AND f.ready=1 AND f.is_unique=1
+) IS NOT NULL;
+
 -- load for event
 SELECT ?1 AS n,e.version AS version,e.commit_token AS token,e.definition_id AS definition,e.quorate_created AS created,
   e.quorate_moved AS moved,e.data AS data,
@@ -13029,6 +13411,20 @@ SELECT w.n AS n,e.version AS version,e.commit_token AS token,e.definition_id AS 
   e.quorate_moved AS moved,e.data AS data,
   (SELECT 1 FROM processed_events p WHERE p.execution_id=w.id AND p.event_id=w.event LIMIT 1) IS NOT NULL AS processed
 FROM w JOIN executions e ON e.id=ANY(ARRAY[w.id]);
+
+-- load labelled
+WITH w(n,id,labels) AS (SELECT unnest((SELECT ?)),unnest(?),unnest(?))
+SELECT w.n AS n,e.version AS version,e.commit_token AS token,e.definition_id AS definition,e.quorate_created AS created,
+  e.quorate_moved AS moved,e.data AS data
+FROM w CROSS JOIN executions e
+WHERE e.id=ANY(ARRAY[w.id])
+  AND (
+    SELECT 1
+    FROM json_each_text(w.labels::json) j
+    WHERE (SELECT l.value FROM quorate_labels l WHERE l.execution_id=w.id AND l.name||''=j.key) IS DISTINCT
+    FROM j.value
+    LIMIT 1
+  ) IS NULL;
 
 -- lock
 WITH w(bucket,alone) AS (SELECT unnest((SELECT ?)),unnest(?))
@@ -13087,7 +13483,8 @@ SET token=excluded.token;
 -- look
 WITH w(id) AS (VALUES (?))
 SELECT e.id AS id,e.version AS version,e.commit_token AS token,e.quorate_before AS before,e.quorate_created AS created,
-  e.definition_id AS definition
+  e.definition_id AS definition,
+  (SELECT l.value FROM quorate_labels l WHERE l.execution_id=w.id COLLATE "C" AND l.name||''='.expires') AS expires
 FROM w JOIN executions e ON e.id=ANY(ARRAY[w.id]);
 
 -- lose
@@ -13354,6 +13751,13 @@ SELECT value AS error
 FROM quorate_labels CROSS JOIN generate_series(1,(SELECT 1)) no_sort
 WHERE name='.error' AND value>? AND value<?
 ORDER BY value
+LIMIT 1;
+
+-- next keys
+SELECT k.name AS name,(SELECT 1 FROM quorate_fields f WHERE f.name=k.name) AS declared
+FROM quorate_keys k CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+WHERE k.name>?
+ORDER BY k.name
 LIMIT 1;
 
 -- note removed start
@@ -13817,6 +14221,20 @@ FROM w
 WHERE true
 ON CONFLICT(execution_id,event_id) DO NOTHING;
 
+-- purge keys
+DELETE
+FROM quorate_keys
+WHERE name||''=?1
+  AND execution_id=ANY(
+    ARRAY(
+      SELECT k.execution_id
+      FROM quorate_keys k CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+      WHERE k.name=?1
+      ORDER BY k.value,k.execution_id
+      LIMIT 250
+    )
+  );
+
 -- queued events
 SELECT count(*) AS n,max(q.seq) AS last
 FROM (
@@ -14250,6 +14668,9 @@ SELECT w.id AS id
 FROM w
 WHERE (SELECT 1 FROM quorate_received r WHERE r.execution_id=w.id LIMIT 1)=1
   AND (SELECT 1 FROM executions e WHERE e.id=w.id LIMIT 1)=1;
+
+-- release keys
+WITH w(id) AS (VALUES (?)) DELETE FROM quorate_keys WHERE execution_id=ANY(ARRAY(SELECT id FROM w));
 
 -- relist
 UPDATE executions
@@ -16537,6 +16958,26 @@ WHERE true
 ON CONFLICT(token) DO UPDATE
 SET token=excluded.token
 RETURNING token AS quorate_verdict;
+
+-- verify keys
+SELECT list AS list,id AS id,octet_length(v) AS size,
+  (SELECT min(k.execution_id) FROM quorate_keys k WHERE k.name=?1 AND k.value=m.v) AS holder
+FROM (
+  SELECT list,id,
+    CASE
+      WHEN (SELECT 1 FROM quorate_keys k WHERE k.execution_id=e.id AND k.name||''=?1) IS NULL
+        THEN nullif(quorate_json(quorate_json(data,'context'),?2),'')
+    END AS v
+  FROM (
+    SELECT x.quorate_list AS list,x.id COLLATE "C" AS id,x.data AS data
+    FROM executions x CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+    WHERE x.definition_id=(SELECT definition_id COLLATE "default" FROM quorate_fields WHERE name=?1 AND ready=0)
+      AND (x.quorate_list,x.id COLLATE "C")>(?3,substr(?4,2))
+    ORDER BY x.quorate_list,x.id COLLATE "C"
+    LIMIT 250
+  ) e OFFSET 0
+) m
+ORDER BY list,id;
 
 -- versions of runs
 SELECT coalesce(

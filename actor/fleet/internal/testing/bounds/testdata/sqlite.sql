@@ -75,6 +75,9 @@ WHERE name IS NULL AND (attempts+retry_at+parked>0 OR error<>'');
 CREATE INDEX IF NOT EXISTS quorate_inbox_tried ON quorate_inbox(execution_id) WHERE retry_at>0 AND parked=0;
 
 -- schema
+CREATE INDEX IF NOT EXISTS quorate_keys_value ON quorate_keys(name,value,execution_id);
+
+-- schema
 CREATE INDEX IF NOT EXISTS quorate_labels_value ON quorate_labels(name,value,execution_id);
 
 -- schema
@@ -180,6 +183,12 @@ CREATE TABLE IF NOT EXISTS quorate_erasing(
 ) WITHOUT ROWID;
 
 -- schema
+CREATE TABLE IF NOT EXISTS quorate_fields(
+  definition_id TEXT NOT NULL,field TEXT NOT NULL,is_unique BIGINT NOT NULL,name TEXT NOT NULL UNIQUE,ready BIGINT NOT NULL,
+    PRIMARY KEY(definition_id,field,is_unique)
+) WITHOUT ROWID;
+
+-- schema
 CREATE TABLE IF NOT EXISTS quorate_history(
   execution_id TEXT NOT NULL,ending TEXT NOT NULL,place INTEGER NOT NULL,definition_id TEXT NOT NULL,finished INTEGER NOT NULL,
     job_key TEXT,parent TEXT,behalf TEXT,data TEXT NOT NULL,PRIMARY KEY(execution_id,ending,place)
@@ -199,6 +208,14 @@ CREATE TABLE IF NOT EXISTS quorate_inbox(
 CREATE TABLE IF NOT EXISTS quorate_journal(
   execution_id TEXT NOT NULL,place INTEGER NOT NULL,data TEXT NOT NULL,PRIMARY KEY(execution_id,place)
 );
+
+-- schema
+CREATE TABLE IF NOT EXISTS quorate_keys(
+  execution_id TEXT NOT NULL,name TEXT NOT NULL,value TEXT NOT NULL,PRIMARY KEY(execution_id,name)
+) WITHOUT ROWID;
+
+-- schema
+CREATE TABLE IF NOT EXISTS quorate_keys_changed(id BIGINT NOT NULL PRIMARY KEY);
 
 -- schema
 CREATE TABLE IF NOT EXISTS quorate_labels(
@@ -416,6 +433,85 @@ WHERE execution_id=old.execution_id
 END;
 
 -- schema
+CREATE TRIGGER IF NOT EXISTS quorate_keys_deleted AFTER DELETE ON executions BEGIN
+DELETE FROM quorate_keys WHERE execution_id=old.id;
+END;
+
+-- schema
+CREATE TRIGGER IF NOT EXISTS quorate_keys_inserted AFTER INSERT ON executions BEGIN
+DELETE FROM quorate_keys WHERE execution_id=new.id;
+INSERT INTO quorate_keys
+SELECT new.id,n,
+  CASE
+    WHEN length(CAST(v AS BLOB))>1024 THEN json_extract('{}','quorate: the key is too long in the field '||field)
+    WHEN is_unique AND EXISTS(SELECT 1 FROM quorate_keys WHERE name=n AND value=v)
+      THEN json_extract('{}','quorate: another record has this key in the field '||field)
+    ELSE v
+  END
+FROM (
+  SELECT name AS n,field,is_unique,
+    nullif(
+      CASE
+        WHEN NOT json_valid(CAST(new.data AS TEXT)) THEN NULL
+        WHEN json_type(CAST(new.data AS TEXT),'$.context."'||field||'"')='integer'
+          THEN trim(json_extract(CAST(new.data AS TEXT),'$.context."'||field||'"','$[0]'),'[,nul]')
+        ELSE CAST(json_extract(CAST(new.data AS TEXT),'$.context."'||field||'"') AS TEXT)
+      END,
+        ''
+    ) AS v
+  FROM quorate_fields
+  WHERE definition_id=new.definition_id
+  LIMIT -1 OFFSET 0
+)
+WHERE v IS NOT NULL;
+END;
+
+-- schema
+CREATE TRIGGER IF NOT EXISTS quorate_keys_updated AFTER UPDATE OF id,definition_id,data ON executions
+WHEN old.id<>new.id
+  OR old.definition_id<>new.definition_id
+  OR EXISTS(
+    SELECT 1
+    FROM quorate_fields f
+    WHERE definition_id=new.definition_id
+      AND nullif(
+        CASE
+          WHEN NOT json_valid(CAST(new.data AS TEXT)) THEN NULL
+          WHEN json_type(CAST(new.data AS TEXT),'$.context."'||field||'"')='integer'
+            THEN trim(json_extract(CAST(new.data AS TEXT),'$.context."'||field||'"','$[0]'),'[,nul]')
+          ELSE CAST(json_extract(CAST(new.data AS TEXT),'$.context."'||field||'"') AS TEXT)
+        END,
+          ''
+      ) IS NOT (SELECT value FROM quorate_keys WHERE execution_id=new.id AND name=f.name)
+  ) BEGIN
+DELETE FROM quorate_keys WHERE execution_id IN (old.id,new.id);
+INSERT INTO quorate_keys
+SELECT new.id,n,
+  CASE
+    WHEN length(CAST(v AS BLOB))>1024 THEN json_extract('{}','quorate: the key is too long in the field '||field)
+    WHEN is_unique AND EXISTS(SELECT 1 FROM quorate_keys WHERE name=n AND value=v)
+      THEN json_extract('{}','quorate: another record has this key in the field '||field)
+    ELSE v
+  END
+FROM (
+  SELECT name AS n,field,is_unique,
+    nullif(
+      CASE
+        WHEN NOT json_valid(CAST(new.data AS TEXT)) THEN NULL
+        WHEN json_type(CAST(new.data AS TEXT),'$.context."'||field||'"')='integer'
+          THEN trim(json_extract(CAST(new.data AS TEXT),'$.context."'||field||'"','$[0]'),'[,nul]')
+        ELSE CAST(json_extract(CAST(new.data AS TEXT),'$.context."'||field||'"') AS TEXT)
+      END,
+        ''
+    ) AS v
+  FROM quorate_fields
+  WHERE definition_id=new.definition_id
+  LIMIT -1 OFFSET 0
+)
+WHERE v IS NOT NULL;
+END;
+
+-- schema
 CREATE TRIGGER IF NOT EXISTS quorate_others_inserted AFTER INSERT ON executions WHEN new.quorate_listed<>new.version BEGIN
 UPDATE executions SET quorate_listed=new.quorate_listed WHERE id=new.id;
 END;
@@ -488,6 +584,9 @@ END;
 CREATE TRIGGER IF NOT EXISTS quorate_streams_ended AFTER DELETE ON executions BEGIN
 DELETE FROM quorate_streams WHERE execution_id=old.id;
 END;
+
+-- schema
+CREATE UNIQUE INDEX IF NOT EXISTS quorate_keys_unique ON quorate_keys(value,name) WHERE name>='u';
 
 -- schema
 CREATE UNIQUE INDEX IF NOT EXISTS quorate_ws_events_id ON quorate_ws_events(tenant_id,workspace_id,event_id);
@@ -888,6 +987,30 @@ FROM(
       )
   END
 );
+
+-- schema
+DELETE FROM quorate_migrations WHERE component='keys';
+
+-- schema
+DROP TABLE IF EXISTS quorate_fields;
+
+-- schema
+DROP TABLE IF EXISTS quorate_keys;
+
+-- schema
+DROP TABLE IF EXISTS quorate_keys_changed;
+
+-- schema
+DROP TRIGGER IF EXISTS quorate_keys_deleted;
+
+-- schema
+DROP TRIGGER IF EXISTS quorate_keys_inserted;
+
+-- schema
+DROP TRIGGER IF EXISTS quorate_keys_updated;
+
+-- schema
+INSERT INTO quorate_migrations(component,version) SELECT NULL,0 FROM quorate_fields LIMIT 1;
 
 -- schema (sqlite)
 CREATE TRIGGER IF NOT EXISTS quorate_inbox_stamped AFTER INSERT ON quorate_inbox WHEN (new.slot<0 AND new.due<>1) BEGIN
@@ -1355,6 +1478,15 @@ SELECT 1 AS one FROM quorate_elections WHERE 1=0;
 SELECT holder,lease,acquired,renewed,expires,transitions,term,version,metadata,expires-?2 AS remaining
 FROM quorate_elections
 WHERE name=?1;
+
+-- SELECT quorate_fields
+SELECT 1 AS one FROM quorate_fields WHERE 1=0;
+
+-- SELECT quorate_keys
+SELECT 1 AS one FROM quorate_keys WHERE 1=0;
+
+-- SELECT quorate_keys_changed
+SELECT 1 AS one FROM quorate_keys_changed WHERE 1=0;
 
 -- SELECT quorate_limits
 SELECT 1 AS one FROM quorate_limits WHERE 1=0;
@@ -1998,7 +2130,39 @@ WHERE w.tenant_id=q.tenant_id AND w.workspace_id=q.workspace_id;
 SELECT 1 AS one FROM sqlite_master WHERE name=?1;
 
 -- SELECT sqlite_master
+SELECT 1 AS one FROM sqlite_master WHERE type='table' AND name='quorate_fields';
+
+-- SELECT sqlite_master
 SELECT 1 AS one FROM sqlite_master m JOIN pragma_table_info(m.name) p WHERE m.name=?1 AND p.name=?2;
+
+-- SELECT sqlite_master
+SELECT d.definition_id AS id,
+  CASE
+    WHEN (
+      SELECT count(*)
+      FROM sqlite_master
+      WHERE type='trigger' AND name IN ('quorate_keys_inserted','quorate_keys_updated','quorate_keys_deleted')
+    )=3
+      THEN 1
+    ELSE 0
+  END AS served
+FROM (SELECT DISTINCT definition_id FROM quorate_fields) d
+ORDER BY 1;
+
+-- SELECT sqlite_master
+SELECT f.definition_id AS definition_id,f.field AS field,f.is_unique AS is_unique,
+  CASE
+    WHEN (
+      SELECT count(*)
+      FROM sqlite_master
+      WHERE type='trigger' AND name IN ('quorate_keys_inserted','quorate_keys_updated','quorate_keys_deleted')
+    )=3
+      THEN f.ready
+    ELSE 0
+  END AS ready,
+  f.name AS name
+FROM quorate_fields f
+ORDER BY 1,2,3;
 
 -- SELECT sqlite_master
 SELECT lower(name) AS name
@@ -2285,6 +2449,20 @@ SET token=NULL
 WHERE tenant_id=?1
   AND workspace_id=?2
   AND EXISTS(SELECT 1 FROM quorate_ws_events WHERE tenant_id=?1 AND workspace_id=?2 AND event_id IN (?));
+
+-- absent key
+WITH w(id,definition,field,value) AS (VALUES (?,?,?,?))
+INSERT INTO quorate_lost(id)
+SELECT NULL
+FROM w
+WHERE (
+  SELECT k.execution_id
+  FROM quorate_keys k
+  WHERE k.name=(
+    SELECT f.name FROM quorate_fields f WHERE f.definition_id=w.definition AND f.field=w.field AND f.ready=1 AND f.is_unique=1
+  )
+    AND k.value=substr(w.value,2)
+) IS NOT NULL;
 
 -- ack outbox
 DELETE FROM outbox WHERE seq IN (?);
@@ -3391,6 +3569,9 @@ WHERE quorate_replies.data=excluded.data;
 
 -- clock (rqlite)
 SELECT CAST(round((julianday('now')-2440587.5)*86400000) AS INTEGER) AS now;
+
+-- clock (sqlite)
+SELECT CAST(?1 AS BIGINT)/1000 AS now;
 
 -- count
 SELECT count(*) AS n
@@ -5891,6 +6072,29 @@ ON CONFLICT(id) DO NOTHING;
 -- database file (sqlite)
 SELECT file AS file FROM pragma_database_list WHERE name='main';
 
+-- declare key
+DELETE
+FROM quorate_fields
+WHERE is_unique=0 AND (definition_id,field) IN (SELECT definition_id,field FROM quorate_fields WHERE name=? AND is_unique=1);
+
+-- declare key
+DELETE FROM quorate_fields WHERE definition_id=? AND field=?;
+
+-- declare key
+INSERT INTO quorate_fields(definition_id,field,is_unique,name,ready) VALUES(?,?,?,?,0) ON CONFLICT DO NOTHING;
+
+-- declare key
+UPDATE quorate_fields
+SET ready=0,name=substr(name,1,13)||?
+WHERE NOT (
+  SELECT count(*)
+  FROM sqlite_master
+  WHERE type='trigger' AND name IN ('quorate_keys_inserted','quorate_keys_updated','quorate_keys_deleted')
+)=3;
+
+-- declare key
+UPDATE quorate_fields SET ready=1 WHERE name=?;
+
 -- defer
 WITH w(
   seq,id,fingerprint,attempts,crashes,retry_at,parked,error,exhausted_after,exhausted_by,max_attempts,earlier_errors,noted
@@ -6896,6 +7100,13 @@ WHERE rowid IN (
   LIMIT ?6
 );
 
+-- expired
+SELECT l.value AS at,l.execution_id AS id
+FROM quorate_labels l
+WHERE l.name='.expires' AND (l.value,l.execution_id)>(?,substr(?,2))
+ORDER BY l.value,l.execution_id
+LIMIT ?;
+
 -- expired dead letters
 SELECT count(*) AS n,max(seq) AS last
 FROM (
@@ -7611,6 +7822,34 @@ WHERE execution_id IN (substr(?,2))
     FROM executions e
     WHERE e.id=q.execution_id
   );
+
+-- fill keys
+INSERT INTO quorate_keys(execution_id,name,value)
+SELECT id,?1,v
+FROM (
+  SELECT id,
+    nullif(
+      CASE
+        WHEN NOT json_valid(CAST(data AS TEXT)) THEN NULL
+        WHEN json_type(CAST(data AS TEXT),'$.context."'||?2||'"')='integer'
+          THEN trim(json_extract(CAST(data AS TEXT),'$.context."'||?2||'"','$[0]'),'[,nul]')
+        ELSE CAST(json_extract(CAST(data AS TEXT),'$.context."'||?2||'"') AS TEXT)
+      END,
+        ''
+    ) AS v
+  FROM (
+    SELECT x.quorate_list AS list,x.id AS id,x.data AS data
+    FROM executions x
+    WHERE x.definition_id=(SELECT definition_id FROM quorate_fields WHERE name=?1 AND ready=0)
+      AND (x.quorate_list,x.id)>(?3,substr(?4,2))
+      AND typeof(x.id)='text'
+    ORDER BY x.quorate_list,x.id
+    LIMIT 250
+  ) e
+  LIMIT -1 OFFSET 0
+) k
+WHERE length(CAST(v AS BLOB))<=1024
+ON CONFLICT DO NOTHING;
 
 -- find earlier job
 SELECT place AS place,definition_id AS definition,finished AS finished,data AS data
@@ -9937,6 +10176,12 @@ WHERE NOT EXISTS(SELECT 1 FROM quorate_lost l WHERE l.id=w.id)
 ON CONFLICT(execution_id,place) DO UPDATE
 SET data=excluded.data;
 
+-- key name
+SELECT 1 AS ready
+WHERE (
+  SELECT f.name FROM quorate_fields f WHERE f.definition_id=? AND f.field=? AND f.ready=1 ORDER BY f.is_unique DESC LIMIT 1
+) IS NOT NULL;
+
 -- keys at ids
 WITH v(x,lo,hi) AS (VALUES (substr(?,2),CAST(? AS BIGINT),CAST(? AS BIGINT))),k(z) AS (VALUES ('failed'),('done'))
 SELECT e.quorate_moved AS moved,e.id AS id
@@ -9958,6 +10203,9 @@ WHERE name IS NULL
   AND q.execution_id=v.x
   AND q.seq BETWEEN v.lo-1125899906842624
   AND v.hi-1125899906842624;
+
+-- keys changed
+INSERT INTO quorate_keys_changed(id) VALUES(1) ON CONFLICT(id) DO UPDATE SET id=1;
 
 -- keys of events
 WITH w(id,a,b) AS (VALUES (?,?,?))
@@ -10219,6 +10467,81 @@ SELECT ledger AS ledger FROM quorate_permits WHERE definition_id=?1 AND name=?2 
 
 -- limit uses
 SELECT name AS name FROM quorate_permits WHERE definition_id=?1 AND group_id=?2 AND until>?3 ORDER BY name;
+
+-- list
+SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
+  e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token
+FROM (
+  SELECT e.id AS id
+  FROM quorate_keys l CROSS JOIN executions e
+  WHERE e.id=l.execution_id
+    AND l.name=(
+      SELECT f.name FROM quorate_fields f WHERE f.definition_id=? AND f.field=? AND f.ready=1 ORDER BY f.is_unique DESC LIMIT 1
+    )
+    AND l.value=?
+    AND e.definition_id=?
+    AND e.quorate_list IN (?)
+    AND l.execution_id<x''
+  ORDER BY l.execution_id
+  LIMIT ?
+) q
+  CROSS JOIN executions e
+WHERE e.id=q.id
+ORDER BY e.id;
+
+-- list
+SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
+  e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token
+FROM (
+  SELECT e.id AS id
+  FROM quorate_keys l CROSS JOIN executions e
+  WHERE e.id=l.execution_id
+    AND l.name=(
+      SELECT f.name FROM quorate_fields f WHERE f.definition_id=? AND f.field=? AND f.ready=1 ORDER BY f.is_unique DESC LIMIT 1
+    )
+    AND l.value=?
+    AND e.definition_id=?
+    AND e.quorate_list IN (?)
+    AND l.execution_id>?
+    AND l.execution_id<x''
+  ORDER BY l.execution_id
+  LIMIT ?
+) q
+  CROSS JOIN executions e
+WHERE e.id=q.id
+ORDER BY e.id;
+
+-- list
+SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
+  e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token
+FROM (
+  SELECT e.id AS id
+  FROM quorate_labels l CROSS JOIN executions e
+  WHERE e.id=l.execution_id
+    AND l.name=?
+    AND l.value=?
+    AND EXISTS(
+      SELECT 1
+      FROM quorate_keys o
+      WHERE o.execution_id=l.execution_id
+        AND o.name=(
+          SELECT f.name
+          FROM quorate_fields f
+          WHERE f.definition_id=? AND f.field=? AND f.ready=1
+          ORDER BY f.is_unique DESC
+          LIMIT 1
+        )
+        AND o.value=?
+    )
+    AND e.definition_id=?
+    AND e.quorate_list IN (?)
+    AND l.execution_id<x''
+  ORDER BY l.execution_id
+  LIMIT ?
+) q
+  CROSS JOIN executions e
+WHERE e.id=q.id
+ORDER BY e.id;
 
 -- list
 SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
@@ -10876,6 +11199,41 @@ SELECT e.id AS id,e.version AS version,e.commit_token AS token,e.definition_id A
 FROM executions e
 WHERE e.id IN (?);
 
+-- load by key (rqlite)
+WITH w(n,definition,field,value) AS (VALUES (?,?,?,?))
+SELECT w.n AS n,e.id AS id,e.version AS version,e.commit_token AS token,e.definition_id AS definition,
+  e.quorate_created AS created,e.quorate_moved AS moved,CASE WHEN octet_length(e.data)<=… THEN e.data END AS data,
+  CASE WHEN octet_length(e.data)>… THEN octet_length(e.data) END AS withheld
+FROM w
+  LEFT JOIN executions e ON e.id=(
+    SELECT k.execution_id
+    FROM quorate_keys k
+    WHERE k.name=(
+      SELECT f.name FROM quorate_fields f WHERE f.definition_id=w.definition AND f.field=w.field AND f.ready=1 AND f.is_unique=1
+    )
+      AND k.value=substr(w.value,2)
+  )
+WHERE (
+  SELECT f.name FROM quorate_fields f WHERE f.definition_id=w.definition AND f.field=w.field AND f.ready=1 AND f.is_unique=1
+) IS NOT NULL;
+
+-- load by key (sqlite)
+WITH w(n,definition,field,value) AS (VALUES (?,?,?,?))
+SELECT w.n AS n,e.id AS id,e.version AS version,e.commit_token AS token,e.definition_id AS definition,
+  e.quorate_created AS created,e.quorate_moved AS moved,e.data AS data
+FROM w
+  LEFT JOIN executions e ON e.id=(
+    SELECT k.execution_id
+    FROM quorate_keys k
+    WHERE k.name=(
+      SELECT f.name FROM quorate_fields f WHERE f.definition_id=w.definition AND f.field=w.field AND f.ready=1 AND f.is_unique=1
+    )
+      AND k.value=substr(w.value,2)
+  )
+WHERE (
+  SELECT f.name FROM quorate_fields f WHERE f.definition_id=w.definition AND f.field=w.field AND f.ready=1 AND f.is_unique=1
+) IS NOT NULL;
+
 -- load for event
 SELECT ?1 AS n,e.version AS version,e.commit_token AS token,e.definition_id AS definition,e.quorate_created AS created,
   e.quorate_moved AS moved,e.data AS data,
@@ -10898,9 +11256,37 @@ SELECT ?1 AS n,e.version AS version,e.commit_token AS token,e.definition_id AS d
 FROM executions e
 WHERE e.id=?2;
 
+-- load labelled (rqlite)
+WITH w(n,id,labels) AS (VALUES (?,?,?))
+SELECT w.n AS n,e.version AS version,e.commit_token AS token,e.definition_id AS definition,e.quorate_created AS created,
+  e.quorate_moved AS moved,CASE WHEN octet_length(e.data)<=… THEN e.data END AS data,
+  CASE WHEN octet_length(e.data)>… THEN octet_length(e.data) END AS withheld
+FROM w CROSS JOIN executions e
+WHERE e.id=w.id
+  AND (
+    SELECT 1
+    FROM json_each(w.labels) j
+    WHERE (SELECT l.value FROM quorate_labels l WHERE l.execution_id=w.id AND l.name||''=j.key) IS NOT j.value
+    LIMIT 1
+  ) IS NULL;
+
+-- load labelled (sqlite)
+WITH w(n,id,labels) AS (VALUES (?,?,?))
+SELECT w.n AS n,e.version AS version,e.commit_token AS token,e.definition_id AS definition,e.quorate_created AS created,
+  e.quorate_moved AS moved,e.data AS data
+FROM w CROSS JOIN executions e
+WHERE e.id=w.id
+  AND (
+    SELECT 1
+    FROM json_each(w.labels) j
+    WHERE (SELECT l.value FROM quorate_labels l WHERE l.execution_id=w.id AND l.name||''=j.key) IS NOT j.value
+    LIMIT 1
+  ) IS NULL;
+
 -- look
 SELECT e.id AS id,e.version AS version,e.commit_token AS token,e.quorate_before AS before,e.quorate_created AS created,
-  e.definition_id AS definition
+  e.definition_id AS definition,
+  (SELECT l.value FROM quorate_labels l WHERE l.execution_id=e.id AND l.name||''='.expires') AS expires
 FROM executions e
 WHERE e.id IN (?);
 
@@ -11096,6 +11482,13 @@ SELECT name AS name FROM quorate_permits WHERE definition_id=?1 AND name>?2 ORDE
 
 -- next error
 SELECT value AS error FROM quorate_labels WHERE name='.error' AND value>? AND value<? ORDER BY value LIMIT 1;
+
+-- next keys
+SELECT k.name AS name,(SELECT 1 FROM quorate_fields f WHERE f.name=k.name) AS declared
+FROM quorate_keys k
+WHERE k.name>?
+ORDER BY k.name
+LIMIT 1;
 
 -- note removed start
 INSERT INTO quorate_replies(execution_id,call_id,expires,data) VALUES(?1,?2,?3,'{}') ON CONFLICT DO NOTHING;
@@ -11549,6 +11942,12 @@ FROM w
 WHERE NOT EXISTS(SELECT 1 FROM quorate_lost l WHERE l.id=w.id)
 ON CONFLICT(execution_id,event_id) DO NOTHING;
 
+-- purge keys
+DELETE
+FROM quorate_keys
+WHERE name||''=?1
+  AND execution_id IN (SELECT k.execution_id FROM quorate_keys k WHERE k.name=?1 ORDER BY k.value,k.execution_id LIMIT 250);
+
 -- queued events
 SELECT count(*) AS n,max(q.seq) AS last
 FROM (
@@ -11983,6 +12382,9 @@ SELECT w.id AS id
 FROM w
 WHERE (SELECT 1 FROM quorate_received r WHERE r.execution_id=w.id LIMIT 1)=1
   AND (SELECT 1 FROM executions e WHERE e.id=w.id LIMIT 1)=1;
+
+-- release keys
+DELETE FROM quorate_keys WHERE execution_id IN (?);
 
 -- relist
 UPDATE executions
@@ -13219,6 +13621,36 @@ WHERE true
 ON CONFLICT(token) DO UPDATE
 SET token=excluded.token
 RETURNING token AS quorate_verdict;
+
+-- verify keys
+SELECT list AS list,id AS id,length(CAST(v AS BLOB)) AS size,
+  (SELECT min(k.execution_id) FROM quorate_keys k WHERE k.name=?1 AND k.value=m.v) AS holder
+FROM (
+  SELECT list,id,
+    CASE
+      WHEN (SELECT 1 FROM quorate_keys k WHERE k.execution_id=e.id AND k.name||''=?1) IS NULL
+        THEN nullif(
+          CASE
+            WHEN NOT json_valid(CAST(data AS TEXT)) THEN NULL
+            WHEN json_type(CAST(data AS TEXT),'$.context."'||?2||'"')='integer'
+              THEN trim(json_extract(CAST(data AS TEXT),'$.context."'||?2||'"','$[0]'),'[,nul]')
+            ELSE CAST(json_extract(CAST(data AS TEXT),'$.context."'||?2||'"') AS TEXT)
+          END,
+            ''
+        )
+    END AS v
+  FROM (
+    SELECT x.quorate_list AS list,x.id AS id,x.data AS data
+    FROM executions x
+    WHERE x.definition_id=(SELECT definition_id FROM quorate_fields WHERE name=?1 AND ready=0)
+      AND (x.quorate_list,x.id)>(?3,substr(?4,2))
+      AND typeof(x.id)='text'
+    ORDER BY x.quorate_list,x.id
+    LIMIT 250
+  ) e
+  LIMIT -1 OFFSET 0
+) m
+ORDER BY list,id;
 
 -- versions of runs
 SELECT coalesce(

@@ -8,6 +8,7 @@ import (
 	"github.com/quorate/quorate/internal/base/failure"
 	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/internal/base/overload"
+	"github.com/quorate/quorate/internal/sql/keys"
 	"github.com/quorate/quorate/store"
 )
 
@@ -65,4 +66,26 @@ func (o *owner) deleteExpired(u *update) {
 // hasExpired reports whether a loaded record has expired since.
 func (rs *recordSet) hasExpired(loaded *store.Execution) bool {
 	return hidden.Of(rs.s.st).Expiry().HasEnded(loaded)
+}
+
+// deleteExpiredDuplicate reports whether a declaration has failed with err because of a record that is now deleted.
+func (rs *recordSet) deleteExpiredDuplicate(ctx context.Context, err error) bool {
+	duplicate, ok := errors.AsType[*keys.DuplicateError](err)
+	if !ok {
+		return false
+	}
+	for _, id := range duplicate.IDs {
+		e, err := rs.s.st.Load(ctx, id)
+		if err == nil && rs.hasExpired(e) {
+			// Each further one would cost another pass over all records. If the sweep fails, it only saves nothing.
+			_ = hidden.Of(rs.s.st).Expiry().Sweep(ctx)
+			if err = rs.s.delete(ctx, e); err == nil {
+				return true
+			}
+		}
+		if errors.Is(err, store.ErrNotFound) || errors.Is(err, store.ErrConflict) {
+			return true
+		}
+	}
+	return false
 }

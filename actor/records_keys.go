@@ -3,7 +3,6 @@ package actor
 import (
 	"context"
 	"encoding"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"reflect"
@@ -48,7 +47,7 @@ func (r *Records[T]) EnsureUnique(ctx context.Context, field string) error {
 // record has the key, with [store.ErrInvalid] if the key is empty or too long, and with [store.ErrSchema] unless
 // [Records.EnsureUnique] has succeeded for the field, in any process.
 func (r *Records[T]) LoadBy(ctx context.Context, field, key string) *Future[Record[T]] {
-	return convertFuture(r.set.loadBy(ctx, field, key), r.recordOf)
+	return convertFuture(r.set.loadBy(ctx, field, key), r.unexpiredRecordOf)
 }
 
 // Where returns the query for the records that have a key in a field. Pass it to [Records.List], [Records.All] or
@@ -85,7 +84,11 @@ func (rs *recordSet) ensure(ctx context.Context, name string, isUnique bool) err
 	if isUnique {
 		flag = "-unique"
 	}
-	err := keys.Declare(ctx, rs.s.st.Engine(), field, isUnique, fmt.Sprintf("quorate migrate %s %v", flag, field))
+	command := fmt.Sprintf("quorate migrate %s %v", flag, field)
+	err := keys.Declare(ctx, rs.s.st.Engine(), field, isUnique, command)
+	for rs.deleteExpiredDuplicate(ctx, err) {
+		err = keys.Declare(ctx, rs.s.st.Engine(), field, isUnique, command)
+	}
 	if _, isDuplicate := errors.AsType[*keys.DuplicateError](err); isDuplicate {
 		err = fmt.Errorf("%w: %w", &store.TakenError{Field: name}, err)
 	}
@@ -134,11 +137,5 @@ func keyIn(e *store.Execution, f keys.Field) string {
 	if e == nil || e.DefinitionID != f.Definition {
 		return ""
 	}
-	var text string
-	if _, err := e.Context.Get(f.Name, &text); err == nil {
-		return text
-	}
-	var number json.RawMessage
-	_, _ = e.Context.Get(f.Name, &number) // Any JSON fits.
-	return string(number)
+	return keys.In(e.Context, f.Name)
 }

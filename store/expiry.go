@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"time"
 
 	"github.com/quorate/quorate/internal/base/clock"
@@ -16,7 +17,7 @@ import (
 )
 
 // The time of expiry is a field of the document, which earlier releases preserve, and only that field decides. The commit
-// that changes it also sets the label [plan.LabelExpires], by which the sweep finds the execution.
+// that changes it also sets the label .expires, by which the sweep finds the execution.
 //
 // A read leaves an expired execution alone. A write that needs its id deletes it first, on condition of its version. So
 // processes whose readings of the clock differ a little never both have the id.
@@ -60,44 +61,50 @@ func expiryLabel(micros int64) string {
 	return fmt.Sprintf("%0*d", editTimeDigits, micros)
 }
 
-// findExpired loads executions, and returns those that have expired as victims. It also returns the ids of all others
-// that exist.
-func (s *Store) findExpired(ctx context.Context, ids []string) (victims []*cleanup.Victim, isLive map[string]bool, failed error) {
+func loadsOf(ids []string) []*Read {
 	reads := make([]*Read, len(ids))
 	for i, id := range ids {
 		reads[i] = &Read{kind: readLoad, id: id}
 	}
-	isLive, now := make(map[string]bool), clock.Now(s.eng)
+	return reads
+}
+
+// findExpired performs some reads, and returns the executions that have expired, each once. It ignores a read that finds
+// nothing usable, also because its field is not unique.
+func (s *Store) findExpired(ctx context.Context, reads []*Read) (victims []*cleanup.Victim, failed error) {
+	now := clock.Now(s.eng)
 	s.FetchEach(ctx, reads, func(i int, err error) {
 		switch e := reads[i].exec; {
-		case err == nil && expiry{s}.HasEnded(e):
+		case errors.Is(err, ErrNotFound), errors.Is(err, ErrInvalidData), errors.Is(err, ErrSchema):
+		case err != nil:
+			failed = err
+		case expiry{s}.HasEnded(e) && !hasVictim(victims, e.ID):
 			v := victimOf(e, false /* sparesFailedJobs */)
 			if plan.IsYoung(v.Created, now) {
 				v.Receipt = plan.DeletionToken(v.ID, v.Created, now)
 			}
 			v.IsExpired = true
 			victims = append(victims, &v)
-		case err == nil, errors.Is(err, ErrInvalidData):
-			isLive[ids[i]] = true
-		case !errors.Is(err, ErrNotFound):
-			failed = err
 		}
 	})
-	return victims, isLive, failed
+	return victims, failed
 }
 
-// deleteExpired deletes those of some executions that have expired, and returns the ids of the others that exist. The
-// ids must differ.
-func (s *Store) deleteExpired(ctx context.Context, ids []string) (isLive map[string]bool, err error) {
-	victims, isLive, err := s.findExpired(ctx, ids)
+func hasVictim(victims []*cleanup.Victim, id string) bool {
+	return slices.ContainsFunc(victims, func(v *cleanup.Victim) bool { return v.ID == id })
+}
+
+// deleteExpired deletes and returns what findExpired finds. An execution that has changed meanwhile stays.
+func (s *Store) deleteExpired(ctx context.Context, reads []*Read) ([]*cleanup.Victim, error) {
+	victims, err := s.findExpired(ctx, reads)
 	if err != nil || len(victims) == 0 {
-		return isLive, err
+		return nil, err
 	}
 	removal, err := cleanup.PlanDeletion(ctx, s.tables(), victims)
 	if err == nil {
 		_, err = s.exec(ctx, removal.Statements)
 	}
-	return isLive, err
+	return victims, err
 }
 
 // mayHaveLostToExpired reports whether w is the creation of a record whose id may be free, although w has lost. If there
@@ -120,7 +127,8 @@ func (a *applier) freeIDs(creations []*Write, rows versionRows) (toResend []*Wri
 	if len(creations) == 0 {
 		return nil
 	}
-	isLive, err := a.s.deleteExpired(a.ctx, idsOf(creations))
+	reads := loadsOf(idsOf(creations))
+	deleted, err := a.s.deleteExpired(a.ctx, reads)
 	var isBuried map[string]bool
 	if err == nil && nature.MayDuplicateRequests(a.s.traits) {
 		// A row that is gone may have been that of an unnoticed first copy, which must not come back.
@@ -131,13 +139,13 @@ func (a *applier) freeIDs(creations []*Write, rows versionRows) (toResend []*Wri
 		}
 		isBuried, err = a.s.findTokens(a.ctx, tombstones)
 	}
-	for _, w := range creations {
-		row := rows.get(w.encoded.ID)
+	for i, w := range creations {
+		isFree := reads[i].stamp == rowStamp{} || hasVictim(deleted, w.encoded.ID)
 		switch {
 		case err != nil:
 			a.reportBlocked(w, err)
-		case isLive[w.encoded.ID], isBuried[w.tombstone()]:
-			a.reportConflict(w, row, nil)
+		case !isFree, isBuried[w.tombstone()]:
+			a.reportConflict(w, rows.get(w.encoded.ID), nil)
 		default:
 			toResend = append(toResend, w)
 		}

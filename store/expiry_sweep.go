@@ -7,7 +7,7 @@ import (
 
 	"github.com/quorate/quorate/internal/base/enginectx"
 	"github.com/quorate/quorate/internal/sql/cleanup"
-	"github.com/quorate/quorate/internal/sql/plan"
+	"github.com/quorate/quorate/internal/sql/facts"
 	"github.com/quorate/quorate/internal/sql/query"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -31,7 +31,7 @@ func (x expiry) Sweep(ctx context.Context) error {
 		if err != nil || len(ids) == 0 {
 			return cmp.Or(err, refusal)
 		}
-		victims, _, err := s.findExpired(ctx, ids)
+		victims, err := s.findExpired(ctx, loadsOf(ids))
 		if err != nil {
 			return err
 		}
@@ -56,7 +56,7 @@ func (x expiry) nextExpired(ctx context.Context, after labelledExpiry) (ids []st
 	results, err := x.s.query(ctx, Linearizable, []engine.Statement{{
 		Name: "expired",
 		SQL: `SELECT l.value AS at,l.execution_id AS id FROM quorate_labels l` + query.NoSortOn(x.s.traits.Dialect) +
-			` WHERE l.name='` + plan.LabelExpires + `' AND (l.value,l.execution_id)>(?,substr(?,2)) ORDER BY l.value,l.execution_id LIMIT ?`,
+			` WHERE l.name='` + facts.LabelExpires + `' AND (l.value,l.execution_id)>(?,substr(?,2)) ORDER BY l.value,l.execution_id LIMIT ?`,
 		Args: []engine.Value{engine.Text(after.at), query.Bound(after.id), engine.Int(sweepPage)},
 	}})
 	rows := query.RowsOf(results...)

@@ -10,6 +10,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/quorate/quorate/internal/base/hidden"
+	"github.com/quorate/quorate/internal/sql/facts"
 	"github.com/quorate/quorate/internal/sql/outboxrow"
 	"github.com/quorate/quorate/internal/sql/plan"
 	"github.com/quorate/quorate/store/engine"
@@ -137,7 +138,7 @@ func (l *Limits) labelsOf(c *Commit) ([]plan.Label, error) {
 		labels = append(labels, plan.Label{Name: labelError, Value: ErrorGroup(e.Error)})
 	}
 	if expires := expiryMicros(e.ExpiresAt); expires != was.expires {
-		labels = append(labels, plan.Label{Name: plan.LabelExpires, Value: expiryLabel(expires)})
+		labels = append(labels, plan.Label{Name: facts.LabelExpires, Value: expiryLabel(expires)})
 	}
 	for i, label := range c.Labels {
 		if err := l.label(label); err != nil {

@@ -34,6 +34,7 @@ type Write struct {
 	needsOwnTransaction bool
 	// reloadsAfterConflict is [journalWrite.ReloadsAfterConflict].
 	reloadsAfterConflict bool
+	wasResentForKey      bool // see freeKeys
 	// state is a copy of the committed execution, which saves Next from decoding the row. Its strings and Objects are
 	// immutable, so it shares them with the caller's execution.
 	state *Execution

@@ -3,6 +3,7 @@ package declared
 import (
 	"strconv"
 
+	"github.com/quorate/quorate/internal/sql/facts"
 	"github.com/quorate/quorate/internal/sql/migration"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -32,7 +33,7 @@ var Keys = &Set{
 		// The function's plans are cached, and may be made while the tables are empty.
 		Header:    "() RETURNS trigger SET enable_seqscan=off",
 		Body:      setKeysPostgres,
-		Tables:    []string{"quorate_fields", "quorate_keys", "quorate_keys_changed"},
+		Tables:    []string{"quorate_fields", "quorate_keys", "quorate_keys_changed", "quorate_labels"},
 		Functions: []string{"quorate_json"},
 	},
 	Columns: keyColumns,
@@ -52,11 +53,20 @@ const (
 	KeyTooLong = "quorate: the key is too long in the field "
 )
 
+// HolderMayExpire follows the field of [KeyTaken], unless the record that has the key has no expiry.
+const HolderMayExpire = " (unless that record has expired)"
+
+// noteOnHolder returns an expression for [HolderMayExpire] or an empty text. On PostgreSQL, the holder may be gone by now.
+func noteOnHolder(name, value string) string {
+	return `coalesce((SELECT '' FROM quorate_keys k WHERE k.name=` + name + ` AND k.value=` + value +
+		` AND NOT ` + facts.SQLHasExpiry("k.execution_id") + `),'` + HolderMayExpire + `')`
+}
+
 // insertKeys raises an error itself, because the OR REPLACE or OR IGNORE of a statement would override the unique index.
 // Before SQLite 3.47, RAISE takes only a constant. An invalid JSON path is an error that can name the field.
 var insertKeys = `INSERT INTO quorate_keys SELECT new.id,n,CASE` +
 	` WHEN ` + SizeOf(engine.SQLite, "v") + `>` + strconv.Itoa(MaxKeySize) + ` THEN json_extract('{}','` + KeyTooLong + `'||field)` +
-	` WHEN is_unique AND EXISTS(SELECT 1 FROM quorate_keys WHERE name=n AND value=v) THEN json_extract('{}','` + KeyTaken + `'||field) ELSE v END` +
+	` WHEN is_unique AND EXISTS(SELECT 1 FROM quorate_keys WHERE name=n AND value=v) THEN json_extract('{}','` + KeyTaken + `'||field||` + noteOnHolder("n", "v") + `) ELSE v END` +
 	// The OFFSET keeps SQLite from compiling the key again at each of its uses.
 	` FROM (SELECT name AS n,field,is_unique,` + KeyIn(engine.SQLite, "new.data", "field") + ` AS v FROM quorate_fields WHERE definition_id=new.definition_id LIMIT -1 OFFSET 0)` +
 	` WHERE v IS NOT NULL; END`
@@ -82,7 +92,7 @@ BEGIN
 		END IF;
 		INSERT INTO quorate_keys VALUES(NEW.id,names[i],keys[i]) ON CONFLICT DO NOTHING;
 		IF NOT FOUND THEN
-			RAISE unique_violation USING MESSAGE='` + KeyTaken + `'||fields[i];
+			RAISE unique_violation USING MESSAGE='` + KeyTaken + `'||fields[i]||` + noteOnHolder("names[i]", "keys[i]") + `;
 		END IF;
 	END LOOP;
 	RETURN NULL;

@@ -21,6 +21,14 @@ func SQLIsFinished(e string) string {
 	return `rtrim(` + e + `.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')`
 }
 
+// LabelExpires is the label that holds an execution's time of expiry. Its value is empty once that has been cleared.
+const LabelExpires = ".expires"
+
+// SQLHasExpiry tells that the execution with an id has an expiry. It leads the planner to the id's labels.
+func SQLHasExpiry(id string) string {
+	return `EXISTS(SELECT 1 FROM quorate_labels l WHERE l.execution_id=` + id + ` AND l.name||''='` + LabelExpires + `' AND l.value<>'')`
+}
+
 // History is store.Object.
 type History interface{ Has(key string) bool }
 

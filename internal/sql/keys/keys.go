@@ -10,6 +10,7 @@
 package keys
 
 import (
+	"encoding/json"
 	"errors"
 	"slices"
 	"strings"
@@ -96,6 +97,29 @@ func Refusal(err error, message string) (field string, ok bool) {
 		field = field[:end]
 	}
 	return field, ok
+}
+
+// HolderMayExpire reports whether the triggers have refused a key whose holder may have expired.
+func HolderMayExpire(err error) bool {
+	field, isTaken := Refusal(err, declared.KeyTaken)
+	_, isNoted := Refusal(err, declared.KeyTaken+field+declared.HolderMayExpire)
+	return isTaken && isNoted
+}
+
+// Context is store.Object.
+type Context interface {
+	Get(name string, into any) (bool, error)
+}
+
+// In returns the key that the triggers find in a field of an execution's Context, or "".
+func In[C Context](context C, field string) string {
+	var text string
+	if _, err := context.Get(field, &text); err == nil {
+		return text
+	}
+	var number json.RawMessage
+	_, _ = context.Get(field, &number) // Any JSON fits.
+	return string(number)
 }
 
 // NameOf returns a subquery for the name of a field's keys. It is null until they are complete.

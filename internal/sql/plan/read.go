@@ -1,6 +1,7 @@
 package plan
 
 import (
+	"github.com/quorate/quorate/internal/sql/facts"
 	"github.com/quorate/quorate/internal/sql/keys"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -41,12 +42,9 @@ const (
 	readBackColumns = `e.version AS version,e.commit_token AS token,e.quorate_before AS before,e.quorate_created AS created,e.definition_id AS definition`
 )
 
-// LabelExpires is the label that holds an execution's time of expiry. Its value is empty once that has been cleared.
-const LabelExpires = ".expires"
-
-// expiresColumn selects that label. The concatenation keeps the planner from searching the labels by name.
+// expiresColumn selects the label of an expiry. The concatenation keeps the planner from searching the labels by name.
 func expiresColumn(id string) string {
-	return `,(SELECT l.value FROM quorate_labels l WHERE l.execution_id=` + id + ` AND l.name||''='` + LabelExpires + `') AS expires`
+	return `,(SELECT l.value FROM quorate_labels l WHERE l.execution_id=` + id + ` AND l.name||''='` + facts.LabelExpires + `') AS expires`
 }
 
 func loadLabelled(condition, labels, differsFrom string) *Text {

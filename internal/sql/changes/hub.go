@@ -10,6 +10,7 @@ import (
 
 	"github.com/quorate/quorate/internal/base/retry"
 	"github.com/quorate/quorate/internal/sql/query"
+	"github.com/quorate/quorate/store/engine"
 )
 
 // Hub serves the watchers of one store. It has a goroutine only while there are any. It is safe for concurrent use, and
@@ -44,9 +45,7 @@ func (h *Hub) Follow(ctx context.Context, db query.Store, log *slog.Logger, defi
 	for last := (*read)(nil); ctx.Err() == nil; {
 		r, err := p.next(ctx, at, last)
 		if at.stage == starting && errors.Is(err, ErrPositionLost) {
-			if err = p.enable(ctx, definition); err == nil {
-				r, err = p.next(ctx, at, nil)
-			}
+			r, err = p.enableAndStart(ctx, at)
 		}
 		if err != nil {
 			return err
@@ -95,6 +94,18 @@ func (h *Hub) leave(p *poller, definition string) {
 		p.stop()
 		<-p.stopped
 	}
+}
+
+// enableAndStart returns the first read of a definition that has to be enabled.
+func (p *poller) enableAndStart(ctx context.Context, at cursor) (*read, error) {
+	if err := p.enable(ctx, at.Definition); err != nil {
+		return nil, err
+	}
+	r, err := p.next(ctx, at, nil)
+	if errors.Is(err, ErrPositionLost) { // The caller would start again at once, perhaps forever.
+		return nil, fmt.Errorf("%w: the definition %q was enabled, but is not being watched", engine.ErrSchema, at.Definition)
+	}
+	return r, err
 }
 
 // enable calls [Enable] once for all watchers that ask for it at the same time, and waits out an outage.

@@ -52,7 +52,7 @@ type watched struct {
 type readKey struct {
 	position, listed string
 	stage            stage
-	isIdle           bool
+	isFirst, isIdle  bool
 }
 
 // read is the next page of some watchers.
@@ -112,7 +112,7 @@ func (p *poller) next(ctx context.Context, at cursor, last *read) (*read, error)
 }
 
 func (p *poller) await(ctx context.Context, at cursor, last *read) (*read, error) {
-	key := readKey{position: at.String(), listed: at.listed, stage: at.stage, isIdle: last != nil && last.page.isComplete}
+	key := readKey{position: at.String(), listed: at.listed, stage: at.stage, isFirst: last == nil, isIdle: last != nil && last.page.isComplete}
 	p.mu.Lock()
 	r := p.reads[key]
 	if r == nil {

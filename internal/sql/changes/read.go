@@ -11,7 +11,7 @@ import (
 )
 
 // pageRows bounds the rows of a page. It is a variable for the tests.
-var pageRows int64 = 2048
+var pageRows int64 = 4096
 
 // responseBytes bounds the records of all pages in one response. The last record of each page may exceed it.
 const responseBytes = 8 << 20

@@ -26,8 +26,9 @@ func mayPass(err error) bool {
 
 // serve sets the page of each read, or its error. That takes one request, and a second if a page needs a mark.
 func (p *poller) serve(reads []*read) {
-	isIdle := !slices.ContainsFunc(reads, func(r *read) bool { return !r.key.isIdle })
-	err := p.readPages(reads, isIdle)
+	// A watcher's first read must see all acknowledged writes. Any snapshot that has its mark will do for the others.
+	isPoll := !slices.ContainsFunc(reads, func(r *read) bool { return r.key.isFirst })
+	err := p.readPages(reads, isPoll)
 	isLost := slices.ContainsFunc(reads, func(r *read) bool { return r.page.err == ErrPositionLost })
 	if failure.Refused(err) && !mayPass(err) {
 		// The tables may be missing, or have been created just now.
@@ -37,7 +38,7 @@ func (p *poller) serve(reads []*read) {
 		} else if err == nil {
 			err = ErrPositionLost
 		}
-	} else if err == nil && isLost && isIdle { // A leader that has been replaced may lack a mark.
+	} else if err == nil && isLost && isPoll { // A leader that has been replaced may lack a mark.
 		err = p.readPages(reads, false /* isPoll */)
 	}
 	unmarked := make(map[string][]*page)

@@ -62,10 +62,10 @@ func TestAPlainSequenceFailsTheSeededTest(t *testing.T) {
 	}
 }
 
-// runSeed returns once the watcher has been complete so often.
+// runSeed returns once the watcher has been complete so often, and has trimmed.
 func runSeed(t *testing.T, db database, seed uint64, completes int) error {
 	changes.SetPageRows(t, 8)
-	changes.SetRetention(t, time.Second)
+	changes.SetRetention(t, 500*time.Millisecond)
 	var table atomic.Pointer[map[string]int64]
 	faults := rand.New(rand.NewPCG(seed, 0))
 	lost := &engine.Error{Op: "test", Outcome: engine.Unknown, Reason: engine.ErrUnavailable}
@@ -124,7 +124,7 @@ func runSeed(t *testing.T, db database, seed uint64, completes int) error {
 
 	random := rand.New(rand.NewPCG(seed, 100))
 	cache, position := map[string]int64{}, actor.Position("")
-	for left := completes; left > 0; {
+	for left := completes; left > 0 || writing.count(`quorate_watched WHERE trimmed>0`) == 0; {
 		for batch, err := range watching.Watch(ctx, position) {
 			isLost := errors.Is(err, store.ErrPositionLost)
 			if err != nil && !isLost {

@@ -35,3 +35,19 @@ func TestCompatNewestReleasePreservesAnExpiry(t *testing.T) {
 		expect(t, "a third under its id", "false", upgraded.ask("open 5"))
 	})
 }
+
+func TestCompatAWatcherSeesTheNewestRelease(t *testing.T) {
+	testkit.LongOnly(t)
+	newest, current := buildWithBoth(t, "bank")
+	compat.EachEngine(t, func(t *testing.T, name string) {
+		db := compat.NewDatabase(t, name)
+		old, upgraded := start(t, newest, db, "open"), start(t, current, db, "open")
+		old.ask("audit 2")
+		expect(t, "accounts and audits", "2 2", upgraded.ask("watch"))
+		old.ask("audit 8")
+		expect(t, "after updates and creations", "4 10", upgraded.ask("watch"))
+		old.kill()
+		expect(t, "a deletion after a restart", "true", start(t, newest, db, "open").ask("delete"))
+		expect(t, "after the deletion", "3 7", upgraded.ask("watch"))
+	})
+}

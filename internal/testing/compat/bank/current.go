@@ -36,4 +36,23 @@ func init() {
 		record := must(actor.RecordsOf[account](s, "account").Load(ctx, expiring).Await(ctx))
 		return time.Until(record.ExpiresAt).Round(time.Hour).Hours()
 	}
+	position, watched := actor.Position(""), make(map[string]account)
+	watch = func(s *actor.Store) (accounts, audits int) {
+		for changes, err := range actor.RecordsOf[account](s, "account").Watch(context.Background(), position) {
+			position = must(changes, err).Position
+			for _, record := range changes.Records {
+				watched[record.ID] = record.Value
+			}
+			for _, id := range changes.Deleted {
+				delete(watched, id)
+			}
+			if changes.Complete {
+				break
+			}
+		}
+		for _, a := range watched {
+			audits += a.Audits
+		}
+		return len(watched), audits
+	}
 }

@@ -6,6 +6,8 @@
 //	open N    creates an account that expires in N hours, and prints whether it could; only in this tree
 //	edit      changes that account with each kind of write
 //	expiry    prints in how many hours it expires; only in this tree
+//	watch     catches up with the changes, and prints how many accounts and audits it knows; only in this tree
+//	delete    deletes the first account, and prints whether it could
 //	stop      ends the transfers, and prints whether there were any
 package main
 
@@ -34,6 +36,7 @@ var (
 	transfer  func(s *actor.Store, from, to string) error
 	openFor   func(s *actor.Store, hours int) error
 	hoursLeft func(s *actor.Store) float64
+	watch     func(s *actor.Store) (accounts, audits int)
 )
 
 const expiring = "expiring"
@@ -72,6 +75,11 @@ func main() {
 			fmt.Println(edit(ctx, s))
 		case "expiry":
 			fmt.Println(hoursLeft(s))
+		case "watch":
+			fmt.Println(watch(s))
+		case "delete":
+			accounts := actor.RecordsOf[account](s, "account")
+			fmt.Println(accounts.Delete(ctx, must(accounts.Load(ctx, ids[0]).Await(ctx))) == nil)
 		case "stop":
 			stop()
 			teller.Wait()

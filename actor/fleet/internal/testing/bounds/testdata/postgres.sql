@@ -1997,8 +1997,8 @@ BEGIN
 	IF current_setting('transaction_isolation')<>'read committed' THEN
 		INSERT INTO %3$s VALUES(1) ON CONFLICT DO NOTHING;
 	END IF;
-	context:=%4$s(NEW.data,'context');
-	SELECT array_agg(name),array_agg(field),array_agg(%4$s(context,field)) INTO names,fields,keys
+	context:=%5$s(NEW.data,'context');
+	SELECT array_agg(name),array_agg(field),array_agg(%5$s(context,field)) INTO names,fields,keys
 		FROM %1$s WHERE definition_id=NEW.definition_id COLLATE "C";
 	DELETE FROM %2$s WHERE execution_id=coalesce(OLD.id,NEW.id) COLLATE "C"
 		AND (OLD.id<>NEW.id OR value IS DISTINCT FROM keys[array_position(names,name)]);
@@ -2009,7 +2009,7 @@ BEGIN
 		END IF;
 		INSERT INTO %2$s VALUES(NEW.id,names[i],keys[i]) ON CONFLICT DO NOTHING;
 		IF NOT FOUND THEN
-			RAISE unique_violation USING MESSAGE='quorate: another record has this key in the field '||fields[i];
+			RAISE unique_violation USING MESSAGE='quorate: another record has this key in the field '||fields[i]||coalesce((SELECT '' FROM %2$s k WHERE k.name=names[i] AND k.value=keys[i] AND NOT EXISTS(SELECT 1 FROM %4$s l WHERE l.execution_id=k.execution_id AND l.name||''='.expires' AND l.value<>'')),' (unless that record has expired)');
 		END IF;
 	END LOOP;
 	RETURN NULL;
@@ -2017,6 +2017,7 @@ END$$,
 (SELECT relnamespace::regnamespace FROM pg_class WHERE oid='quorate_fields'::regclass)||'.quorate_fields',
 (SELECT relnamespace::regnamespace FROM pg_class WHERE oid='quorate_keys'::regclass)||'.quorate_keys',
 (SELECT relnamespace::regnamespace FROM pg_class WHERE oid='quorate_keys_changed'::regclass)||'.quorate_keys_changed',
+(SELECT relnamespace::regnamespace FROM pg_class WHERE oid='quorate_labels'::regclass)||'.quorate_labels',
 (SELECT pronamespace::regnamespace FROM pg_proc WHERE oid='quorate_json(text,text)'::regprocedure)||'.quorate_json'));
 EXECUTE format('REVOKE ALL ON FUNCTION %s FROM PUBLIC',signature);
 FOR holder IN SELECT a.grantee FROM pg_proc p,aclexplode(p.proacl) a WHERE p.oid=to_regprocedure(signature) AND a.grantee<>p.proowner LOOP
@@ -2725,7 +2726,8 @@ FROM (
   VALUES('quorate_receive','quorate_received'),('quorate_deleted','quorate_journal'),('quorate_deleted','quorate_history'),
     ('quorate_drop_stream','quorate_streams'),('quorate_drop_stream','quorate_inbox'),('quorate_drop_stream','executions'),
     ('quorate_send','quorate_inbox'),('quorate_send','quorate_sent'),('quorate_set_keys','quorate_fields'),
-    ('quorate_set_keys','quorate_keys'),('quorate_set_keys','quorate_keys_changed'),('quorate_changed','quorate_changes')
+    ('quorate_set_keys','quorate_keys'),('quorate_set_keys','quorate_keys_changed'),('quorate_set_keys','quorate_labels'),
+    ('quorate_changed','quorate_changes')
 ) d(function,name)
   JOIN pg_proc p ON p.proname=d.function::name
   JOIN pg_class c ON c.oid=to_regclass(d.name)

@@ -445,7 +445,21 @@ SELECT new.id,n,
   CASE
     WHEN length(CAST(v AS BLOB))>1024 THEN json_extract('{}','quorate: the key is too long in the field '||field)
     WHEN is_unique AND EXISTS(SELECT 1 FROM quorate_keys WHERE name=n AND value=v)
-      THEN json_extract('{}','quorate: another record has this key in the field '||field)
+      THEN json_extract(
+        '{}',
+          'quorate: another record has this key in the field '||field||coalesce(
+            (
+              SELECT ''
+              FROM quorate_keys k
+              WHERE k.name=n
+                AND k.value=v
+                AND NOT EXISTS(
+                  SELECT 1 FROM quorate_labels l WHERE l.execution_id=k.execution_id AND l.name||''='.expires' AND l.value<>''
+                )
+            ),
+              ' (unless that record has expired)'
+          )
+      )
     ELSE v
   END
 FROM (
@@ -490,7 +504,21 @@ SELECT new.id,n,
   CASE
     WHEN length(CAST(v AS BLOB))>1024 THEN json_extract('{}','quorate: the key is too long in the field '||field)
     WHEN is_unique AND EXISTS(SELECT 1 FROM quorate_keys WHERE name=n AND value=v)
-      THEN json_extract('{}','quorate: another record has this key in the field '||field)
+      THEN json_extract(
+        '{}',
+          'quorate: another record has this key in the field '||field||coalesce(
+            (
+              SELECT ''
+              FROM quorate_keys k
+              WHERE k.name=n
+                AND k.value=v
+                AND NOT EXISTS(
+                  SELECT 1 FROM quorate_labels l WHERE l.execution_id=k.execution_id AND l.name||''='.expires' AND l.value<>''
+                )
+            ),
+              ' (unless that record has expired)'
+          )
+      )
     ELSE v
   END
 FROM (

@@ -273,6 +273,8 @@ func (c *loopCase) failingTimersBlockNoOther() {
 	scheduleAll(c.T, c.invoices, "due", time.Now().Add(-time.Hour), "error", "panic", "skip", "hang")
 	var isFixed atomic.Bool
 	released := make(chan struct{})
+	release := sync.OnceFunc(func() { close(released) })
+	defer release()
 	runTimers(c.T, c.process().invoices, func(v *invoice, commit *store.Commit) error {
 		v.Number++
 		switch id := commit.Execution.ID; {
@@ -295,7 +297,7 @@ func (c *loopCase) failingTimersBlockNoOther() {
 	}
 	c.wantNumber(0, "error", "panic", "skip", "hang")
 	isFixed.Store(true)
-	close(released)
+	release()
 	c.awaitRows("timers", 0)
 	c.wantNumber(1, "error", "panic", "skip", "hang", "first", "second")
 }

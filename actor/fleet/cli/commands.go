@@ -54,11 +54,12 @@ var commands = []command{
 			"-retry runs scheduled jobs now if -state or -id names them.\n" +
 			"-rerun enqueues a new job with the same input for each cancelled or finished job.\n" +
 			"-cancel prints the -rerun command that brings the cancelled jobs back."},
-	{name: "list", does: "executions, by any combination of filters", flags: filters + " by limit newest waiting", run: list,
+	{name: "list", does: "executions, by any combination of filters", flags: filters + " key by limit newest waiting", run: list,
 		more: "Executions are listed by id. With a time filter, they are listed by their last commit,\n" +
 			"oldest first, to within ten minutes. -by error replaces numbers and ids with #. Without\n" +
 			"-state, an id with several jobs has one row, which shows a parked job if there is one."},
-	{name: "show", args: "ID", does: "one execution: what it waits for, its steps, mailbox, timers, timeline, children and state", flags: "limit", min: 1, max: 1, run: show},
+	{name: "show", args: "ID", does: "one execution: what it waits for, its steps, mailbox, timers, timeline, children and state", flags: "key limit", min: 1, max: 1, run: show,
+		more: "Instead of ID, -key finds a record: quorate show -key account:email=ann@example.com"},
 	{name: "trace", args: "ID", does: "the stored steps of an execution's timeline, as JSON", min: 1, max: 1, run: trace},
 	{name: "parked", does: "parked (dead-lettered) events, with their errors", flags: eventFilters + " by limit", run: parked,
 		more: "It searches the latest 10,000 unless -limit is higher; replay and discard search a\nmillion. With -json, a row that is no valid event has a null Event, and the cause in\nErr."},
@@ -207,7 +208,7 @@ func (k *command) check(f *flags, args []string) error {
 		}
 	}
 	switch {
-	case len(args) < k.min:
+	case len(args) < k.min && !f.isGiven("key"):
 		return usagef("%s needs %s%s", k.name, k.args, see)
 	case len(args) > k.max:
 		return usagef("%s does not take %q%s", k.name, withoutPassword(args[k.max]), see)

@@ -347,7 +347,10 @@ func (c *call) whereElseErrorsAre() string {
 
 // show shows one execution.
 func show(c *call) error {
-	id := c.args[0]
+	id, err := c.idToShow()
+	if err != nil {
+		return err
+	}
 	in, err := c.Inspect(c, id)
 	if bad, ok := errors.AsType[*store.InvalidDataError](err); ok && bad.ID == id {
 		return fmt.Errorf("%w\n  → repair its row in the table executions, or: %s delete %s", err, c.self, argument(id))
@@ -389,11 +392,12 @@ func show(c *call) error {
 			*fleet.Inspection
 			Waiting      []any
 			Labels       map[string]string `json:",omitempty"`
+			Keys         map[string]string `json:",omitempty"`
 			ParkedLabels map[string]string `json:",omitempty"`
 			Timeline     []timeline.Row    `json:",omitempty"`
 			Changes      []oncall.Change   `json:",omitempty"`
 			Earlier      []fleet.JobInfo   `json:",omitempty"`
-		}{in, entriesJSON(in.Waiting), h.labels, parkedLabels, h.timeline.Rows, h.changes, earlier.jobs})
+		}{in, entriesJSON(in.Waiting), h.labels, h.keys, parkedLabels, h.timeline.Rows, h.changes, earlier.jobs})
 	}
 	times, err := selection.TimesOf(c, c.Fleet, in)
 	if err != nil {
@@ -416,6 +420,9 @@ func show(c *call) error {
 			fmt.Fprintf(c.out, ", %s\n", number(int(x.Version), "commit"))
 		} else {
 			fmt.Fprintf(c.out, ", version %d\n", x.Version)
+		}
+		if !x.ExpiresAt.IsZero() {
+			fmt.Fprintf(c.out, "Its expiry: %s (%s)\n", words.Stamp(x.ExpiresAt), words.Ago(x.ExpiresAt))
 		}
 		if x.ParentID != "" {
 			fmt.Fprintf(c.out, "Its parent: %s show %s\n", c.self, argument(x.ParentID))
@@ -474,6 +481,7 @@ func show(c *call) error {
 	c.showChildren(id, family)
 	c.showEarlier(id, earlier, mustWaitForLaterJob(in))
 	c.printHistory(id, h)
+	c.printPairs("Keys", h.keys)
 	c.printPairs("Labels", h.labels)
 	c.printPairs("Labels of the last attempt", parkedLabels)
 	c.printPairs("Carried values", record.ValuesFor(in.Execution, in.Waiting))

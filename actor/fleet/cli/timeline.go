@@ -15,6 +15,7 @@ import (
 // history is what show adds to an inspection.
 type history struct {
 	labels      map[string]string
+	keys        map[string]string
 	timeline    timeline.Timeline
 	changes     []oncall.Change
 	moreChanges bool
@@ -30,6 +31,9 @@ func (c *call) readHistory(id string) (h history, err error) {
 	}
 	h.timeline = timeline.New(steps, c.limit)
 	if h.labels, err = oncall.Labels(c, s, id); err != nil {
+		return h, err
+	}
+	if h.keys, err = oncall.Keys(c, s, id); err != nil {
 		return h, err
 	}
 	h.changes, h.moreChanges, err = oncall.Audit.Read(c, s, oncall.Query{Execution: id, Limit: c.limit})

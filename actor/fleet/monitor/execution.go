@@ -46,7 +46,7 @@ type one struct {
 	Earlier      []earlierJob
 	Input        template.HTML // of a job
 	InputCut     bool
-	Labels       map[string]string
+	Labels, Keys map[string]string
 	Carried      map[string]string
 	Timeline     timeline.Timeline
 	Changes      table
@@ -196,7 +196,11 @@ func (r *request) execution(w http.ResponseWriter) error {
 		if err != nil {
 			return err
 		}
-		v.Labels = r.visible(x.DefinitionID, labels)
+		keys, err := oncall.Keys(r.Context(), r.h.fleet.Store().Sync(), x.ID)
+		if err != nil {
+			return err
+		}
+		v.Labels, v.Keys = r.visible(x.DefinitionID, labels), r.visible(x.DefinitionID, keys)
 		if err := r.readTimeline(v); err != nil {
 			return err
 		}

@@ -14,6 +14,7 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet/internal/admin/jobaction"
 	"github.com/quorate/quorate/actor/fleet/internal/admin/joblist"
+	"github.com/quorate/quorate/actor/fleet/internal/ops/oncall"
 	"github.com/quorate/quorate/actor/fleet/internal/ops/selection"
 	"github.com/quorate/quorate/actor/fleet/internal/report/timeline"
 	"github.com/quorate/quorate/actor/fleet/internal/report/words"
@@ -169,6 +170,16 @@ func (r *request) lookBesideJobs(l *listOfJobs, text string, census joblist.Coun
 		l.Named = text
 	case !errors.Is(err, store.ErrNotFound) && !errors.Is(err, store.ErrInvalid):
 		return err
+	}
+	if byKey, isKey := oncall.ParseKey(text); isKey {
+		switch page, err := r.h.fleet.Store().Sync().List(r.Context(), byKey); {
+		case len(page.Items) > 0:
+			l.beside = url.Values{"view": {"executions"}, "definition": {byKey.DefinitionID}, "label": {labelFilter(byKey.Labels[0].Name, byKey.Labels[0].Value)}}
+			l.Handlers = template.URL("?" + l.beside.Encode())
+			return nil
+		case err != nil && !errors.Is(err, store.ErrSchema) && !errors.Is(err, store.ErrInvalid): // those mean that it is no key
+			return err
+		}
 	}
 	q, filter := store.ListQuery{IDPrefix: text, Limit: pageSize}, "prefix"
 	value := text

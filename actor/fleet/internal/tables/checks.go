@@ -60,7 +60,11 @@ func Checks(ctx context.Context, eng engine.Engine) ([]Check, migration.Surround
 	if err != nil {
 		return nil, migration.Surroundings{}, err
 	}
-	common := append(slices.Clip(checks), ofTimers)
+	ofDeclarations, err := declarationChecks(ctx, eng)
+	if err != nil {
+		return nil, migration.Surroundings{}, err
+	}
+	common := slices.Concat(checks, []Check{ofTimers}, ofDeclarations)
 	around, err := migration.LookAround(ctx, eng)
 	switch {
 	case eng.Traits().Dialect == engine.PostgreSQL:

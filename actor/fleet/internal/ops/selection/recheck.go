@@ -7,11 +7,13 @@ import (
 	"time"
 
 	"golang.org/x/sync/errgroup"
+	"strings"
 
 	"github.com/quorate/quorate/actor"
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/actor/fleet/internal/ops/oncall"
+	"github.com/quorate/quorate/internal/sql/keys"
 	"github.com/quorate/quorate/store"
 )
 
@@ -72,7 +74,15 @@ func (q Executions) hasLabels(ctx context.Context, f *fleet.Fleet, id string) (b
 		return false, err
 	}
 	for _, wanted := range q.Labels {
-		if labels[wanted.Name] != wanted.Value {
+		value := labels[wanted.Name]
+		if field, isKey := strings.CutPrefix(wanted.Name, keys.LabelPrefix); isKey {
+			found, err := oncall.Keys(ctx, f.Store().Sync(), id)
+			if err != nil {
+				return false, err
+			}
+			value = found[field]
+		}
+		if value != wanted.Value {
 			return false, nil
 		}
 	}

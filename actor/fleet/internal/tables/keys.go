@@ -1,0 +1,84 @@
+package tables
+
+import (
+	"context"
+	"fmt"
+	"strconv"
+	"strings"
+
+	"github.com/quorate/quorate/internal/sql/declared"
+	"github.com/quorate/quorate/internal/sql/keys"
+	"github.com/quorate/quorate/internal/sql/query"
+	"github.com/quorate/quorate/store"
+	"github.com/quorate/quorate/store/engine"
+)
+
+// Keys is quorate_keys, which exists only once a key has been declared.
+type Keys struct{ Store *store.Store }
+
+// Of returns the keys of an execution, by field.
+func (t Keys) Of(ctx context.Context, id string) (map[string]string, error) {
+	exists, err := declared.Keys.Exists(ctx, t.Store.Engine())
+	if !exists {
+		return nil, err
+	}
+	const sql = `SELECT (SELECT f.field FROM quorate_fields f WHERE f.name=k.name) AS field,k.value AS value FROM quorate_keys k WHERE k.execution_id=?`
+	rows, err := query.Rows(ctx, t.Store, onCall, sql, engine.Text(id))
+	found := make(map[string]string)
+	for _, row := range rows {
+		if field := row.Text(0); field != "" { // Otherwise its declaration has been withdrawn.
+			found[field] = row.Text(1)
+		}
+	}
+	return found, err
+}
+
+// declarationChecks are the rules of a database in which something is declared.
+func declarationChecks(ctx context.Context, eng engine.Engine) (rules []Check, _ error) {
+	for _, set := range declared.All {
+		definitions, err := set.Definitions(ctx, eng)
+		if err != nil {
+			return nil, fmt.Errorf("check the declarations: %w", err)
+		}
+		var bare []string
+		for _, d := range definitions {
+			if !d.HasTriggers {
+				bare = append(bare, strconv.Quote(d.ID))
+			}
+		}
+		if len(definitions) > 0 {
+			what := fmt.Sprintf("the definitions in %s have their triggers", set.List)
+			cause := "The triggers are missing or disabled, so they miss the writes to " + strings.Join(bare, ", ") + ". Declare again with quorate migrate -unique, -index or -watch."
+			rules = append(rules, Check{what, fmt.Sprint("SELECT ", len(bare)), cause, false})
+		}
+	}
+	ofKeys, err := keyChecks(ctx, eng)
+	return append(rules, ofKeys...), err
+}
+
+func keyChecks(ctx context.Context, eng engine.Engine) ([]Check, error) {
+	exists, err := declared.Keys.Exists(ctx, eng)
+	if !exists {
+		return nil, err
+	}
+	all, err := keys.Declarations(ctx, eng)
+	var unfinished []string
+	for _, d := range all {
+		flag := "-index "
+		if d.IsUnique {
+			flag = "-unique "
+		}
+		if !d.IsReady {
+			unfinished = append(unfinished, flag+strconv.Quote(d.Field.String()))
+		}
+	}
+	cause := "Some records lack their keys, or may have wrong ones. Unless a process is declaring them now, run as the tables' owner:\n" +
+		"  quorate migrate " + strings.Join(unfinished, " ")
+	return []Check{
+		{"declared keys are complete", fmt.Sprint("SELECT ", len(unfinished)), cause, false},
+		{"keys belong to executions", `SELECT count(*) AS n FROM quorate_keys k WHERE (SELECT 1 FROM executions e WHERE e.id=k.execution_id LIMIT 1) IS NULL`, causeLeftKeys, false},
+	}, err
+}
+
+const causeLeftKeys = "Executions were deleted while the triggers were missing or disabled. Run:\n" +
+	"  DELETE FROM quorate_keys WHERE execution_id NOT IN (SELECT id FROM executions)"

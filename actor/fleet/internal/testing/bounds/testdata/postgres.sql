@@ -2596,6 +2596,9 @@ SET head_seq=quorate_ws_workspaces.head_seq;
 -- SELECT
 SELECT 1 AS one WHERE to_regclass('quorate_fields') IS NOT NULL;
 
+-- SELECT
+SELECT 1 AS one WHERE to_regclass('quorate_watched') IS NOT NULL;
+
 -- SELECT json_each_text
 SELECT coalesce(string_agg(b.word||':'||b.bits,' ' ORDER BY b.word),'') AS tied
 FROM (
@@ -13883,6 +13886,11 @@ LIMIT 1;
 
 -- oldest store timer
 SELECT execution_id AS id,path AS path,fire_at AS fire_at FROM timers WHERE fire_at<=? ORDER BY fire_at,execution_id,path LIMIT ?;
+
+-- on call
+SELECT (SELECT f.field FROM quorate_fields f WHERE f.name=k.name) AS field,k.value AS value
+FROM quorate_keys k
+WHERE k.execution_id=?;
 
 -- on call
 SELECT DISTINCT execution_id FROM quorate_inbox WHERE seq IN (?) ORDER BY 1;

@@ -2161,6 +2161,9 @@ SELECT 1 AS one FROM sqlite_master WHERE name=?1;
 SELECT 1 AS one FROM sqlite_master WHERE type='table' AND name='quorate_fields';
 
 -- SELECT sqlite_master
+SELECT 1 AS one FROM sqlite_master WHERE type='table' AND name='quorate_watched';
+
+-- SELECT sqlite_master
 SELECT 1 AS one FROM sqlite_master m JOIN pragma_table_info(m.name) p WHERE m.name=?1 AND p.name=?2;
 
 -- SELECT sqlite_master
@@ -11624,6 +11627,11 @@ ORDER BY seq;
 
 -- oldest store timer
 SELECT execution_id AS id,path AS path,fire_at AS fire_at FROM timers WHERE fire_at<=? ORDER BY fire_at,execution_id,path LIMIT ?;
+
+-- on call
+SELECT (SELECT f.field FROM quorate_fields f WHERE f.name=k.name) AS field,k.value AS value
+FROM quorate_keys k
+WHERE k.execution_id=?;
 
 -- on call
 SELECT DISTINCT execution_id FROM quorate_inbox WHERE seq IN (?) ORDER BY 1;

@@ -21,7 +21,7 @@ func is(statement string, read, written int, by string) bound {
 // the rows that a statement may read and write. SQLite's are estimated from its steps, so a row that
 // it returns, sorts or writes counts up to three times.
 func table(n int) []bound {
-	return slices.Concat(commits(), inbox(), lists(), listOfJobs(), cleanUp(), coordinating(), workspaces(), ofKeys(), proportional(n))
+	return slices.Concat(commits(), inbox(), lists(), listOfJobs(), cleanUp(), coordinating(), workspaces(), ofKeys(), ofWatches(), proportional(n))
 }
 
 func commits() []bound {

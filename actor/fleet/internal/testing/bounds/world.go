@@ -33,6 +33,7 @@ func (w *world) play() {
 	w.playRare()
 	w.playHistory()
 	w.playKeys()
+	w.playWatch()
 }
 
 // scene names what the statements from now on belong to.

@@ -123,6 +123,9 @@ CREATE INDEX IF NOT EXISTS quorate_cache_tags_until ON quorate_cache_tags (until
 CREATE INDEX IF NOT EXISTS quorate_cache_until ON quorate_cache (until);
 
 -- schema
+CREATE INDEX IF NOT EXISTS quorate_changes_seq ON quorate_changes(definition_id,seq,execution_id);
+
+-- schema
 CREATE INDEX IF NOT EXISTS quorate_children_id ON quorate_children(child_id);
 
 -- schema
@@ -1516,6 +1519,12 @@ CREATE TABLE IF NOT EXISTS quorate_cache_tags (
 );
 
 -- schema
+CREATE TABLE IF NOT EXISTS quorate_changes(
+  definition_id TEXT COLLATE "C" NOT NULL,execution_id TEXT COLLATE "C" NOT NULL,seq BIGINT NOT NULL,
+    PRIMARY KEY(definition_id,execution_id)
+);
+
+-- schema
 CREATE TABLE IF NOT EXISTS quorate_checkpoints(
   execution_id text COLLATE "C" NOT NULL,scope bigint NOT NULL,name text COLLATE "C" NOT NULL,revision bigint NOT NULL,
     stored_at bigint NOT NULL,bytes bigint NOT NULL,data text COLLATE "C" NOT NULL,PRIMARY KEY(execution_id,scope,name)
@@ -1613,6 +1622,12 @@ CREATE TABLE IF NOT EXISTS quorate_locks (
 );
 
 -- schema
+CREATE TABLE IF NOT EXISTS quorate_marks(
+  definition_id TEXT COLLATE "C" NOT NULL,token TEXT COLLATE "C" NOT NULL,writes BIGINT NOT NULL,low BIGINT NOT NULL,
+    high BIGINT NOT NULL,PRIMARY KEY(definition_id,token)
+);
+
+-- schema
 CREATE TABLE IF NOT EXISTS quorate_migrations(
   component TEXT COLLATE "C" NOT NULL,version BIGINT NOT NULL,PRIMARY KEY(component,version)
 );
@@ -1684,6 +1699,11 @@ CREATE TABLE IF NOT EXISTS quorate_streams(
 );
 
 -- schema
+CREATE TABLE IF NOT EXISTS quorate_watched(
+  definition_id TEXT COLLATE "C" NOT NULL PRIMARY KEY,tx BIGINT NOT NULL,trimmed BIGINT NOT NULL
+);
+
+-- schema
 CREATE TABLE IF NOT EXISTS quorate_ws_commits(
   tenant_id TEXT COLLATE "C" NOT NULL,workspace_id TEXT COLLATE "C" NOT NULL,revision BIGINT NOT NULL,
     token TEXT COLLATE "C" NOT NULL,PRIMARY KEY(tenant_id,workspace_id,revision)
@@ -1752,6 +1772,9 @@ CREATE UNIQUE INDEX IF NOT EXISTS quorate_ws_events_id ON quorate_ws_events(tena
 DELETE FROM quorate_migrations WHERE component='keys';
 
 -- schema
+DELETE FROM quorate_migrations WHERE component='watch';
+
+-- schema
 DO $$BEGIN LOCK TABLE executions IN SHARE MODE; END$$;
 
 -- schema
@@ -1759,6 +1782,22 @@ DO $$DECLARE unwanted record;
 BEGIN
 	FOR unwanted IN SELECT DISTINCT g.target,g.role FROM (SELECT o.*,a.grantee,a.privilege_type AS privilege,CASE WHEN a.grantee=0 THEN 'PUBLIC' ELSE a.grantee::regrole::text END AS role FROM (SELECT relname::text AS name,'TABLE '||oid::regclass AS target,relnamespace AS home,relowner AS owner,coalesce(relacl,acldefault('r',relowner)) AS acl,NOT EXISTS(SELECT 1 FROM pg_options_to_table(reloptions) WHERE CASE WHEN option_name='security_invoker' THEN option_value::boolean END) AS as_owner FROM pg_class WHERE relname=ANY('{quorate_keys,quorate_keys_changed,quorate_fields}'::name[]) AND relkind IN ('r','p','v') AND pg_table_is_visible(oid) UNION ALL SELECT proname::text,'FUNCTION '||oid::regprocedure,pronamespace,proowner,coalesce(proacl,acldefault('f',proowner)),true FROM pg_proc WHERE proname=ANY('{quorate_keys,quorate_keys_changed,quorate_fields}'::name[]) AND prosecdef AND pg_function_is_visible(oid)) o,aclexplode(o.acl) a) g WHERE g.grantee<>g.owner AND EXISTS(SELECT 1 FROM pg_class t WHERE t.oid IN (to_regclass('executions'),to_regclass('quorate_inbox')) AND CASE WHEN has_table_privilege(g.grantee,t.oid,'SELECT') THEN t.relrowsecurity AND NOT EXISTS(SELECT 1 FROM pg_roles r WHERE r.oid=g.grantee AND (r.rolbypassrls OR pg_has_role(r.oid,t.relowner,'USAGE'))) AND NOT EXISTS(SELECT 1 FROM pg_policy y WHERE y.polrelid=t.oid AND y.polpermissive AND y.polcmd IN ('*','r') AND EXISTS(SELECT 1 FROM unnest(y.polroles) named WHERE CASE WHEN named=0 THEN true WHEN g.grantee<>0 THEN pg_has_role(g.grantee,named,'USAGE') END) AND true) ELSE EXISTS(SELECT 1 FROM pg_default_acl d,aclexplode(d.defaclacl) n WHERE d.defaclobjtype='r' AND d.defaclrole=g.owner AND d.defaclnamespace IN (0,g.home) AND n.grantee=g.grantee AND n.privilege_type='SELECT') END) LOOP
 		EXECUTE format('REVOKE ALL ON %s FROM %s',unwanted.target,unwanted.role);
+	END LOOP;
+END$$;
+
+-- schema
+DO $$DECLARE unwanted record;
+BEGIN
+	FOR unwanted IN SELECT DISTINCT g.target,g.role FROM (SELECT o.*,a.grantee,a.privilege_type AS privilege,CASE WHEN a.grantee=0 THEN 'PUBLIC' ELSE a.grantee::regrole::text END AS role FROM (SELECT relname::text AS name,'TABLE '||oid::regclass AS target,relnamespace AS home,relowner AS owner,coalesce(relacl,acldefault('r',relowner)) AS acl,NOT EXISTS(SELECT 1 FROM pg_options_to_table(reloptions) WHERE CASE WHEN option_name='security_invoker' THEN option_value::boolean END) AS as_owner FROM pg_class WHERE relname=ANY('{quorate_watched,quorate_changes,quorate_marks}'::name[]) AND relkind IN ('r','p','v') AND pg_table_is_visible(oid) UNION ALL SELECT proname::text,'FUNCTION '||oid::regprocedure,pronamespace,proowner,coalesce(proacl,acldefault('f',proowner)),true FROM pg_proc WHERE proname=ANY('{quorate_watched,quorate_changes,quorate_marks}'::name[]) AND prosecdef AND pg_function_is_visible(oid)) o,aclexplode(o.acl) a) g WHERE g.grantee<>g.owner AND EXISTS(SELECT 1 FROM pg_class t WHERE t.oid IN (to_regclass('executions'),to_regclass('quorate_inbox')) AND CASE WHEN has_table_privilege(g.grantee,t.oid,'SELECT') THEN t.relrowsecurity AND NOT EXISTS(SELECT 1 FROM pg_roles r WHERE r.oid=g.grantee AND (r.rolbypassrls OR pg_has_role(r.oid,t.relowner,'USAGE'))) AND NOT EXISTS(SELECT 1 FROM pg_policy y WHERE y.polrelid=t.oid AND y.polpermissive AND y.polcmd IN ('*','r') AND EXISTS(SELECT 1 FROM unnest(y.polroles) named WHERE CASE WHEN named=0 THEN true WHEN g.grantee<>0 THEN pg_has_role(g.grantee,named,'USAGE') END) AND true) ELSE EXISTS(SELECT 1 FROM pg_default_acl d,aclexplode(d.defaclacl) n WHERE d.defaclobjtype='r' AND d.defaclrole=g.owner AND d.defaclnamespace IN (0,g.home) AND n.grantee=g.grantee AND n.privilege_type='SELECT') END) LOOP
+		EXECUTE format('REVOKE ALL ON %s FROM %s',unwanted.target,unwanted.role);
+	END LOOP;
+END$$;
+
+-- schema
+DO $$DECLARE wanted record;
+BEGIN
+	FOR wanted IN SELECT g.privilege,g.role FROM (SELECT o.*,a.grantee,a.privilege_type AS privilege,CASE WHEN a.grantee=0 THEN 'PUBLIC' ELSE a.grantee::regrole::text END AS role FROM (SELECT relname::text AS name,'TABLE '||oid::regclass AS target,relnamespace AS home,relowner AS owner,coalesce(relacl,acldefault('r',relowner)) AS acl,NOT EXISTS(SELECT 1 FROM pg_options_to_table(reloptions) WHERE CASE WHEN option_name='security_invoker' THEN option_value::boolean END) AS as_owner FROM pg_class WHERE relname=ANY('{executions}'::name[]) AND relkind IN ('r','p','v') AND pg_table_is_visible(oid) UNION ALL SELECT proname::text,'FUNCTION '||oid::regprocedure,pronamespace,proowner,coalesce(proacl,acldefault('f',proowner)),true FROM pg_proc WHERE proname=ANY('{executions}'::name[]) AND prosecdef AND pg_function_is_visible(oid)) o,aclexplode(o.acl) a) g WHERE g.privilege IN ('SELECT','INSERT','UPDATE','DELETE') AND g.grantee<>(SELECT relowner FROM pg_class WHERE oid='quorate_changes'::regclass) AND EXISTS(SELECT 1 FROM pg_class t WHERE t.oid='executions'::regclass AND (NOT t.relrowsecurity OR EXISTS(SELECT 1 FROM pg_roles r WHERE r.oid=g.grantee AND (r.rolbypassrls OR pg_has_role(r.oid,t.relowner,'USAGE'))) OR EXISTS(SELECT 1 FROM pg_policy y WHERE y.polrelid=t.oid AND EXISTS(SELECT 1 FROM unnest(y.polroles) named WHERE CASE WHEN named=0 THEN true WHEN g.grantee<>0 THEN pg_has_role(g.grantee,named,'USAGE') END) AND y.polpermissive AND y.polcmd='*' AND (pg_get_expr(y.polqual,y.polrelid)='true' OR regexp_replace(regexp_replace(pg_get_expr(y.polqual,y.polrelid),'''(?:[^'']|'''')*''','#','g'),'::name|::text|[][() ]','','g')~'^((CURRENT_USER|CURRENT_ROLE|SESSION_USER|USER)=(#|ANYARRAY#(,#)*)|#=(CURRENT_USER|CURRENT_ROLE|SESSION_USER|USER))(OR((CURRENT_USER|CURRENT_ROLE|SESSION_USER|USER)=(#|ANYARRAY#(,#)*)|#=(CURRENT_USER|CURRENT_ROLE|SESSION_USER|USER)))*$' AND ARRAY[quote_literal(pg_get_userbyid(g.grantee))] IN (SELECT regexp_matches(pg_get_expr(y.polqual,y.polrelid),'''(?:[^'']|'''')*''','g')))) AND NOT EXISTS(SELECT 1 FROM pg_policy y WHERE y.polrelid=t.oid AND EXISTS(SELECT 1 FROM unnest(y.polroles) named WHERE CASE WHEN named=0 THEN true WHEN g.grantee<>0 THEN pg_has_role(g.grantee,named,'USAGE') END) AND NOT y.polpermissive))) LOOP
+		EXECUTE format('GRANT %s ON quorate_changes TO %s',wanted.privilege,wanted.role);
 	END LOOP;
 END$$;
 
@@ -1787,6 +1826,22 @@ BEGIN
 END$$;
 
 -- schema
+DO $$DECLARE wanted record;
+BEGIN
+	FOR wanted IN SELECT g.privilege,g.role FROM (SELECT o.*,a.grantee,a.privilege_type AS privilege,CASE WHEN a.grantee=0 THEN 'PUBLIC' ELSE a.grantee::regrole::text END AS role FROM (SELECT relname::text AS name,'TABLE '||oid::regclass AS target,relnamespace AS home,relowner AS owner,coalesce(relacl,acldefault('r',relowner)) AS acl,NOT EXISTS(SELECT 1 FROM pg_options_to_table(reloptions) WHERE CASE WHEN option_name='security_invoker' THEN option_value::boolean END) AS as_owner FROM pg_class WHERE relname=ANY('{executions}'::name[]) AND relkind IN ('r','p','v') AND pg_table_is_visible(oid) UNION ALL SELECT proname::text,'FUNCTION '||oid::regprocedure,pronamespace,proowner,coalesce(proacl,acldefault('f',proowner)),true FROM pg_proc WHERE proname=ANY('{executions}'::name[]) AND prosecdef AND pg_function_is_visible(oid)) o,aclexplode(o.acl) a) g WHERE g.privilege IN ('SELECT','INSERT','UPDATE','DELETE') AND g.grantee<>(SELECT relowner FROM pg_class WHERE oid='quorate_marks'::regclass) AND EXISTS(SELECT 1 FROM pg_class t WHERE t.oid='executions'::regclass AND (NOT t.relrowsecurity OR EXISTS(SELECT 1 FROM pg_roles r WHERE r.oid=g.grantee AND (r.rolbypassrls OR pg_has_role(r.oid,t.relowner,'USAGE'))) OR EXISTS(SELECT 1 FROM pg_policy y WHERE y.polrelid=t.oid AND EXISTS(SELECT 1 FROM unnest(y.polroles) named WHERE CASE WHEN named=0 THEN true WHEN g.grantee<>0 THEN pg_has_role(g.grantee,named,'USAGE') END) AND y.polpermissive AND y.polcmd='*' AND (pg_get_expr(y.polqual,y.polrelid)='true' OR regexp_replace(regexp_replace(pg_get_expr(y.polqual,y.polrelid),'''(?:[^'']|'''')*''','#','g'),'::name|::text|[][() ]','','g')~'^((CURRENT_USER|CURRENT_ROLE|SESSION_USER|USER)=(#|ANYARRAY#(,#)*)|#=(CURRENT_USER|CURRENT_ROLE|SESSION_USER|USER))(OR((CURRENT_USER|CURRENT_ROLE|SESSION_USER|USER)=(#|ANYARRAY#(,#)*)|#=(CURRENT_USER|CURRENT_ROLE|SESSION_USER|USER)))*$' AND ARRAY[quote_literal(pg_get_userbyid(g.grantee))] IN (SELECT regexp_matches(pg_get_expr(y.polqual,y.polrelid),'''(?:[^'']|'''')*''','g')))) AND NOT EXISTS(SELECT 1 FROM pg_policy y WHERE y.polrelid=t.oid AND EXISTS(SELECT 1 FROM unnest(y.polroles) named WHERE CASE WHEN named=0 THEN true WHEN g.grantee<>0 THEN pg_has_role(g.grantee,named,'USAGE') END) AND NOT y.polpermissive))) LOOP
+		EXECUTE format('GRANT %s ON quorate_marks TO %s',wanted.privilege,wanted.role);
+	END LOOP;
+END$$;
+
+-- schema
+DO $$DECLARE wanted record;
+BEGIN
+	FOR wanted IN SELECT g.privilege,g.role FROM (SELECT o.*,a.grantee,a.privilege_type AS privilege,CASE WHEN a.grantee=0 THEN 'PUBLIC' ELSE a.grantee::regrole::text END AS role FROM (SELECT relname::text AS name,'TABLE '||oid::regclass AS target,relnamespace AS home,relowner AS owner,coalesce(relacl,acldefault('r',relowner)) AS acl,NOT EXISTS(SELECT 1 FROM pg_options_to_table(reloptions) WHERE CASE WHEN option_name='security_invoker' THEN option_value::boolean END) AS as_owner FROM pg_class WHERE relname=ANY('{executions}'::name[]) AND relkind IN ('r','p','v') AND pg_table_is_visible(oid) UNION ALL SELECT proname::text,'FUNCTION '||oid::regprocedure,pronamespace,proowner,coalesce(proacl,acldefault('f',proowner)),true FROM pg_proc WHERE proname=ANY('{executions}'::name[]) AND prosecdef AND pg_function_is_visible(oid)) o,aclexplode(o.acl) a) g WHERE g.privilege IN ('SELECT','INSERT','UPDATE','DELETE') AND g.grantee<>(SELECT relowner FROM pg_class WHERE oid='quorate_watched'::regclass) AND EXISTS(SELECT 1 FROM pg_class t WHERE t.oid='executions'::regclass AND (NOT t.relrowsecurity OR EXISTS(SELECT 1 FROM pg_roles r WHERE r.oid=g.grantee AND (r.rolbypassrls OR pg_has_role(r.oid,t.relowner,'USAGE'))) OR EXISTS(SELECT 1 FROM pg_policy y WHERE y.polrelid=t.oid AND EXISTS(SELECT 1 FROM unnest(y.polroles) named WHERE CASE WHEN named=0 THEN true WHEN g.grantee<>0 THEN pg_has_role(g.grantee,named,'USAGE') END) AND y.polpermissive AND y.polcmd='*' AND (pg_get_expr(y.polqual,y.polrelid)='true' OR regexp_replace(regexp_replace(pg_get_expr(y.polqual,y.polrelid),'''(?:[^'']|'''')*''','#','g'),'::name|::text|[][() ]','','g')~'^((CURRENT_USER|CURRENT_ROLE|SESSION_USER|USER)=(#|ANYARRAY#(,#)*)|#=(CURRENT_USER|CURRENT_ROLE|SESSION_USER|USER))(OR((CURRENT_USER|CURRENT_ROLE|SESSION_USER|USER)=(#|ANYARRAY#(,#)*)|#=(CURRENT_USER|CURRENT_ROLE|SESSION_USER|USER)))*$' AND ARRAY[quote_literal(pg_get_userbyid(g.grantee))] IN (SELECT regexp_matches(pg_get_expr(y.polqual,y.polrelid),'''(?:[^'']|'''')*''','g')))) AND NOT EXISTS(SELECT 1 FROM pg_policy y WHERE y.polrelid=t.oid AND EXISTS(SELECT 1 FROM unnest(y.polroles) named WHERE CASE WHEN named=0 THEN true WHEN g.grantee<>0 THEN pg_has_role(g.grantee,named,'USAGE') END) AND NOT y.polpermissive))) LOOP
+		EXECUTE format('GRANT %s ON quorate_watched TO %s',wanted.privilege,wanted.role);
+	END LOOP;
+END$$;
+
+-- schema
 DO $do$BEGIN
 CREATE OR REPLACE FUNCTION quorate_removed() RETURNS trigger LANGUAGE plpgsql AS
 $$BEGIN
@@ -1802,6 +1857,29 @@ END$do$;
 DO $do$BEGIN
 CREATE SEQUENCE IF NOT EXISTS quorate_send_calls;
 GRANT SELECT ON SEQUENCE quorate_send_calls TO PUBLIC;
+END$do$;
+
+-- schema
+DO $do$DECLARE
+	signature text:=quote_ident(current_schema())||'.quorate_changed()';
+	is_new boolean:=to_regprocedure(signature) IS NULL;
+	holder regrole;
+BEGIN
+EXECUTE $$CREATE OR REPLACE FUNCTION quorate_changed() RETURNS trigger LANGUAGE plpgsql SECURITY DEFINER SET search_path=pg_catalog,pg_temp AS $$||quote_literal(format(
+$$BEGIN
+	IF NEW.definition_id=ANY(TG_ARGV) THEN
+		INSERT INTO %1$s VALUES(NEW.definition_id,NEW.id,pg_current_xact_id()::text::bigint) ON CONFLICT(definition_id,execution_id) DO UPDATE SET seq=excluded.seq;
+	END IF;
+	IF OLD.definition_id=ANY(TG_ARGV) AND (OLD.id,OLD.definition_id) IS DISTINCT FROM (NEW.id,NEW.definition_id) THEN
+		INSERT INTO %1$s VALUES(OLD.definition_id,OLD.id,pg_current_xact_id()::text::bigint) ON CONFLICT(definition_id,execution_id) DO UPDATE SET seq=excluded.seq;
+	END IF;
+	RETURN NULL;
+END$$,
+(SELECT relnamespace::regnamespace FROM pg_class WHERE oid='quorate_changes'::regclass)||'.quorate_changes'));
+EXECUTE format('REVOKE ALL ON FUNCTION %s FROM PUBLIC',signature);
+FOR holder IN SELECT a.grantee FROM pg_proc p,aclexplode(p.proacl) a WHERE p.oid=to_regprocedure(signature) AND a.grantee<>p.proowner LOOP
+	EXECUTE format('REVOKE ALL ON FUNCTION %s FROM %s CASCADE',signature,holder);
+END LOOP;
 END$do$;
 
 -- schema
@@ -2047,7 +2125,34 @@ END LOOP;
 END$do$;
 
 -- schema
+DO $do$DECLARE list text; arguments text; t record;
+BEGIN
+LOCK TABLE executions IN SHARE ROW EXCLUSIVE MODE;
+LOCK TABLE quorate_watched IN SHARE MODE;
+SELECT format('ANY(%L::text[])',array_agg(definition_id)),string_agg(quote_literal(definition_id),',') INTO list,arguments
+	FROM (SELECT DISTINCT definition_id FROM quorate_watched ORDER BY 1) d;
+IF arguments IS NULL THEN
+	DROP FUNCTION IF EXISTS quorate_changed() CASCADE;
+	RETURN;
+END IF;
+FOR t IN VALUES
+	('quorate_watch_inserted','INSERT','NEW.definition_id='||list),
+	('quorate_watch_deleted','DELETE','OLD.definition_id='||list),
+	('quorate_watch_updated','UPDATE OF id,definition_id,version,data','NEW.definition_id='||list||' OR OLD.definition_id='||list)
+LOOP
+	EXECUTE format('CREATE OR REPLACE TRIGGER %s AFTER %s ON executions FOR EACH ROW WHEN (%s) EXECUTE FUNCTION quorate_changed(%s)',
+		t.column1,t.column2,t.column3,arguments);
+END LOOP;
+END$do$;
+
+-- schema
+DROP FUNCTION IF EXISTS quorate_changed() CASCADE;
+
+-- schema
 DROP FUNCTION IF EXISTS quorate_set_keys() CASCADE;
+
+-- schema
+DROP TABLE IF EXISTS quorate_changes;
 
 -- schema
 DROP TABLE IF EXISTS quorate_fields;
@@ -2057,6 +2162,12 @@ DROP TABLE IF EXISTS quorate_keys;
 
 -- schema
 DROP TABLE IF EXISTS quorate_keys_changed;
+
+-- schema
+DROP TABLE IF EXISTS quorate_marks;
+
+-- schema
+DROP TABLE IF EXISTS quorate_watched;
 
 -- DELETE quorate_cache
 DELETE FROM quorate_cache WHERE space=?1;
@@ -2785,6 +2896,25 @@ FROM (SELECT DISTINCT definition_id FROM quorate_fields) d
 ORDER BY 1;
 
 -- SELECT pg_trigger
+SELECT d.definition_id AS id,
+  CASE
+    WHEN (
+      SELECT count(*)
+      FROM pg_trigger
+      WHERE tgrelid='executions'::regclass
+        AND tgname IN ('quorate_watch_inserted','quorate_watch_deleted','quorate_watch_updated')
+        AND tgenabled IN ('O','A')
+        AND position(
+          decode('00','hex')||convert_to(d.definition_id,getdatabaseencoding())||decode('00','hex') IN decode('00','hex')||tgargs
+        )>0
+    )=3
+      THEN 1
+    ELSE 0
+  END AS served
+FROM (SELECT DISTINCT definition_id FROM quorate_watched) d
+ORDER BY 1;
+
+-- SELECT pg_trigger
 SELECT f.definition_id AS definition_id,f.field AS field,f.is_unique AS is_unique,
   CASE
     WHEN (
@@ -2840,6 +2970,9 @@ FROM unnest(ARRAY['*',?2,?3]) w(tag);
 
 -- SELECT quorate_cache_tags
 SELECT space,key,tag FROM quorate_cache_tags WHERE until<=?1 ORDER BY until LIMIT ?2;
+
+-- SELECT quorate_changes
+SELECT 1 AS one FROM quorate_changes WHERE 1=0;
 
 -- SELECT quorate_elections
 SELECT 1 AS one FROM quorate_elections WHERE 1=0;
@@ -2926,6 +3059,9 @@ SELECT token,version,lease_us,deadline_us-?2 AS remaining FROM quorate_locks WHE
 -- SELECT quorate_locks
 SELECT version FROM quorate_locks WHERE name='~';
 
+-- SELECT quorate_marks
+SELECT 1 AS one FROM quorate_marks WHERE 1=0;
+
 -- SELECT quorate_migrations
 SELECT coalesce(max(quorate_migrations.version),0) AS version FROM quorate_migrations WHERE quorate_migrations.component=?;
 
@@ -2973,6 +3109,9 @@ SELECT ?2 AS now,(SELECT fired FROM quorate_schedules WHERE name=?1) AS fired;
 
 -- SELECT quorate_schema
 SELECT version AS version FROM quorate_schema WHERE id=1;
+
+-- SELECT quorate_watched
+SELECT 1 AS one FROM quorate_watched WHERE 1=0;
 
 -- SELECT quorate_ws_commits
 SELECT 1 AS one FROM quorate_ws_commits WHERE 1=0;
@@ -8521,6 +8660,26 @@ WHERE (SELECT 1 FROM quorate_sent s WHERE s.token>=w.a AND s.token<w.b LIMIT 1)=
 -- demand
 SELECT definition AS definition,executions AS executions FROM quorate_demand;
 
+-- disable watch
+DELETE
+FROM quorate_changes
+WHERE ctid=ANY(
+  ARRAY(
+    SELECT c.ctid
+    FROM quorate_changes c CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+    WHERE c.definition_id=?1
+      AND c.seq<(SELECT 9223372036854775807 WHERE NOT EXISTS(SELECT 1 FROM quorate_watched WHERE definition_id=?1))
+    ORDER BY c.seq,c.execution_id
+    LIMIT ?2 FOR UPDATE OF c SKIP LOCKED
+  )
+);
+
+-- disable watch
+DELETE FROM quorate_marks WHERE definition_id=?1;
+
+-- disable watch
+DELETE FROM quorate_watched WHERE definition_id=?1;
+
 -- drop
 WITH w(seq,id,fingerprint,version,token,call_id,expires) AS (
   SELECT unnest((SELECT ?)),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?)
@@ -8768,6 +8927,40 @@ FROM w
 WHERE true
 ORDER BY w.n
 RETURNING seq;
+
+-- enable watch
+DELETE
+FROM quorate_marks
+WHERE definition_id IN (
+  SELECT w.definition_id
+  FROM quorate_watched w
+  WHERE NOT (
+    w.xmin::text::bigint=w.tx%4294967296
+      AND (
+        SELECT count(*)
+        FROM pg_trigger
+        WHERE tgrelid='executions'::regclass
+          AND tgname IN ('quorate_watch_inserted','quorate_watch_deleted','quorate_watch_updated')
+          AND tgenabled IN ('O','A')
+          AND position(
+            decode('00','hex')||convert_to(
+              w.definition_id,getdatabaseencoding()
+            )||decode('00','hex') IN decode('00','hex')||tgargs
+          )>0
+      )=3
+  )
+);
+
+-- enable watch
+DELETE FROM quorate_marks WHERE definition_id=?1 AND NOT EXISTS(SELECT 1 FROM quorate_watched WHERE definition_id=?1);
+
+-- enable watch
+DELETE FROM quorate_watched w WHERE w.definition_id=?1 AND NOT w.xmin::text::bigint=w.tx%4294967296;
+
+-- enable watch
+INSERT INTO quorate_watched(definition_id,tx,trimmed)
+VALUES(?1,pg_current_xact_id()::text::bigint,0)
+ON CONFLICT(definition_id) DO NOTHING;
 
 -- end of change
 UPDATE trace SET entry=?1 WHERE execution_id=?2 AND entry IN (?1,?3);
@@ -17117,6 +17310,144 @@ LIMIT ?2;
 
 -- waiting messages
 SELECT seq AS seq,target_id AS id FROM outbox WHERE seq>?1 ORDER BY seq LIMIT ?2;
+
+-- watch changes
+SELECT p.seq AS seq,p.id AS id,p.selected AS selected,e.definition_id AS definition,e.version AS version,e.commit_token AS token,
+  e.quorate_created AS created,e.quorate_moved AS moved,e.data AS data
+FROM (
+  SELECT r.seq AS seq,r.id AS id,count(*) OVER () AS selected,
+    sum(
+      coalesce((SELECT octet_length(x.data) FROM executions x WHERE x.id=r.id),0)
+    ) OVER (ORDER BY r.seq,r.id ROWS BETWEEN UNBOUNDED PRECEDING AND 1 PRECEDING) AS earlier
+  FROM (
+    SELECT x.seq,x.execution_id AS id
+    FROM json_each_text(?5::json) o
+      CROSS JOIN LATERAL (
+        SELECT c.seq,c.execution_id
+        FROM quorate_changes c CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+        WHERE c.definition_id=?1 AND (c.seq,c.execution_id)>(o.key::bigint,o.value) AND c.seq<=o.key::bigint
+        ORDER BY c.seq,c.execution_id
+        LIMIT ?2
+      ) x
+    UNION ALL (
+      SELECT c.seq,c.execution_id
+      FROM quorate_changes c CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+      WHERE c.definition_id=?1 AND c.seq>?4 AND c.seq<(SELECT pg_snapshot_xmax(pg_current_snapshot())::text::bigint)
+      ORDER BY c.seq,c.execution_id
+      LIMIT ?2
+    )
+    ORDER BY 1,2
+    LIMIT ?2
+  ) r
+) p
+  LEFT JOIN LATERAL (SELECT * FROM executions x WHERE x.id=p.id AND x.definition_id||''=?1 OFFSET 0) e ON true
+WHERE coalesce(p.earlier,0)<?3;
+
+-- watch list
+SELECT p.seq AS seq,p.id AS id,p.selected AS selected,e.definition_id AS definition,e.version AS version,e.commit_token AS token,
+  e.quorate_created AS created,e.quorate_moved AS moved,e.data AS data
+FROM (
+  SELECT r.seq AS seq,r.id AS id,count(*) OVER () AS selected,
+    sum(
+      coalesce((SELECT octet_length(x.data) FROM executions x WHERE x.id=r.id),0)
+    ) OVER (ORDER BY r.seq,r.id ROWS BETWEEN UNBOUNDED PRECEDING AND 1 PRECEDING) AS earlier
+  FROM (
+    SELECT 0 AS seq,x.id COLLATE "C" AS id
+    FROM (
+      VALUES(''),('+'),('PENDING'),('PENDING+'),('RUNNING'),('RUNNING+'),('DONE'),('DONE+'),('CANCELLED'),('CANCELLED+'),
+        ('SUSPENDED'),('SUSPENDED+'),('CANCELLING'),('CANCELLING+'),('FAILED'),('FAILED+')
+    ) k
+      CROSS JOIN LATERAL (
+        SELECT y.id
+        FROM executions y CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+        WHERE y.quorate_list=k.column1 AND y.definition_id=ANY(ARRAY[?1]) AND y.id COLLATE "C">substr(?4,2)
+        ORDER BY y.definition_id,y.id COLLATE "C"
+        LIMIT ?2
+      ) x
+    ORDER BY 2
+    LIMIT ?2
+  ) r
+) p
+  LEFT JOIN LATERAL (SELECT * FROM executions x WHERE x.id=p.id AND x.definition_id||''=?1 OFFSET 0) e ON true
+WHERE coalesce(p.earlier,0)<?3;
+
+-- watch mark
+INSERT INTO quorate_marks(definition_id,token,writes,high,low)
+SELECT ?1,?3,?4,?5,?6
+WHERE (extract(epoch FROM pg_postmaster_start_time())*1000000)::bigint=?2
+ON CONFLICT(definition_id,token) DO NOTHING;
+
+-- watch mark
+UPDATE quorate_marks
+SET writes=?4,high=?5
+WHERE definition_id=?1
+  AND token=?3
+  AND writes=?4-1
+  AND (extract(epoch FROM pg_postmaster_start_time())*1000000)::bigint=?2
+  AND (SELECT writes FROM quorate_marks WHERE definition_id=?1 AND token=?6)>=?7;
+
+-- watch state
+SELECT w.trimmed AS trimmed,(SELECT writes FROM quorate_marks WHERE definition_id=?1 AND token=?2) AS writes,
+  coalesce(
+    (
+      SELECT c.seq
+      FROM quorate_changes c CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+      WHERE c.definition_id=?1 AND c.seq<(SELECT pg_snapshot_xmax(pg_current_snapshot())::text::bigint)
+      ORDER BY c.seq DESC
+      LIMIT 1
+    ),
+      0
+  ) AS head,
+  (extract(epoch FROM pg_postmaster_start_time())*1000000)::bigint AS witness,
+  split_part(pg_current_snapshot()::text,':',3) AS running
+FROM quorate_watched w
+WHERE w.definition_id=?1
+  AND w.xmin::text::bigint=w.tx%4294967296
+  AND (
+    SELECT count(*)
+    FROM pg_trigger
+    WHERE tgrelid='executions'::regclass
+      AND tgname IN ('quorate_watch_inserted','quorate_watch_deleted','quorate_watch_updated')
+      AND tgenabled IN ('O','A')
+      AND position(
+        decode('00','hex')||convert_to(w.definition_id,getdatabaseencoding())||decode('00','hex') IN decode('00','hex')||tgargs
+      )>0
+  )=3;
+
+-- watch trim
+DELETE
+FROM quorate_changes
+WHERE ctid=ANY(
+  ARRAY(
+    SELECT c.ctid
+    FROM quorate_changes c CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+    WHERE c.definition_id=?1 AND c.seq<(SELECT trimmed FROM quorate_watched WHERE definition_id=?1)
+    ORDER BY c.seq,c.execution_id
+    LIMIT ?2 FOR UPDATE OF c SKIP LOCKED
+  )
+);
+
+-- watch trim
+DELETE
+FROM quorate_marks
+WHERE definition_id=?1 AND token<?2 AND high<(SELECT trimmed FROM quorate_watched WHERE definition_id=?1);
+
+-- watch trim
+UPDATE quorate_watched AS w
+SET trimmed=(SELECT max(low) FROM quorate_marks WHERE definition_id=?1 AND token<?2),tx=pg_current_xact_id()::text::bigint
+WHERE w.definition_id=?1
+  AND w.trimmed<(SELECT max(low) FROM quorate_marks WHERE definition_id=?1 AND token<?2)
+  AND w.xmin::text::bigint=w.tx%4294967296
+  AND (
+    SELECT count(*)
+    FROM pg_trigger
+    WHERE tgrelid='executions'::regclass
+      AND tgname IN ('quorate_watch_inserted','quorate_watch_deleted','quorate_watch_updated')
+      AND tgenabled IN ('O','A')
+      AND position(
+        decode('00','hex')||convert_to(w.definition_id,getdatabaseencoding())||decode('00','hex') IN decode('00','hex')||tgargs
+      )>0
+  )=3;
 
 -- writers
 SELECT string_agg(virtualtransaction,' ') FILTER (

@@ -11,6 +11,9 @@ CREATE INDEX IF NOT EXISTS quorate_cache_tags_until ON quorate_cache_tags (until
 CREATE INDEX IF NOT EXISTS quorate_cache_until ON quorate_cache (until);
 
 -- schema
+CREATE INDEX IF NOT EXISTS quorate_changes_seq ON quorate_changes(definition_id,seq,execution_id);
+
+-- schema
 CREATE INDEX IF NOT EXISTS quorate_children_id ON quorate_children(child_id);
 
 -- schema
@@ -152,6 +155,11 @@ CREATE TABLE IF NOT EXISTS quorate_cache_tags (
 );
 
 -- schema
+CREATE TABLE IF NOT EXISTS quorate_changes(
+  definition_id TEXT NOT NULL,execution_id TEXT NOT NULL,seq BIGINT NOT NULL,PRIMARY KEY(definition_id,execution_id)
+) WITHOUT ROWID;
+
+-- schema
 CREATE TABLE IF NOT EXISTS quorate_checkpoints(
   execution_id TEXT NOT NULL,scope INTEGER NOT NULL,name TEXT NOT NULL,revision INTEGER NOT NULL,stored_at INTEGER NOT NULL,
     bytes INTEGER NOT NULL,data TEXT NOT NULL,PRIMARY KEY(execution_id,scope,name)
@@ -247,6 +255,12 @@ CREATE TABLE IF NOT EXISTS quorate_locks (
 CREATE TABLE IF NOT EXISTS quorate_lost(id TEXT NOT NULL PRIMARY KEY) WITHOUT ROWID;
 
 -- schema
+CREATE TABLE IF NOT EXISTS quorate_marks(
+  definition_id TEXT NOT NULL,token TEXT NOT NULL,writes BIGINT NOT NULL,low BIGINT NOT NULL,high BIGINT NOT NULL,
+    PRIMARY KEY(definition_id,token)
+) WITHOUT ROWID;
+
+-- schema
 CREATE TABLE IF NOT EXISTS quorate_migrations(component TEXT NOT NULL,version BIGINT NOT NULL,PRIMARY KEY(component,version));
 
 -- schema
@@ -312,6 +326,11 @@ CREATE TABLE IF NOT EXISTS quorate_streams(
   execution_id TEXT NOT NULL,place INTEGER NOT NULL,next_place INTEGER NOT NULL,scope INTEGER NOT NULL,token TEXT NOT NULL,
     parent TEXT,entry TEXT NOT NULL,PRIMARY KEY(execution_id,place)
 );
+
+-- schema
+CREATE TABLE IF NOT EXISTS quorate_watched(
+  definition_id TEXT NOT NULL PRIMARY KEY,tx BIGINT NOT NULL,trimmed BIGINT NOT NULL
+) WITHOUT ROWID;
 
 -- schema
 CREATE TABLE IF NOT EXISTS quorate_ws_commits(
@@ -611,6 +630,43 @@ END;
 -- schema
 CREATE TRIGGER IF NOT EXISTS quorate_streams_ended AFTER DELETE ON executions BEGIN
 DELETE FROM quorate_streams WHERE execution_id=old.id;
+END;
+
+-- schema
+CREATE TRIGGER IF NOT EXISTS quorate_watch_deleted AFTER DELETE ON executions
+WHEN EXISTS(SELECT 1 FROM quorate_watched WHERE definition_id=old.definition_id) BEGIN
+INSERT INTO quorate_changes
+VALUES(old.definition_id,old.id,coalesce((SELECT max(seq) FROM quorate_changes WHERE definition_id=old.definition_id),0)+1)
+ON CONFLICT(definition_id,execution_id) DO UPDATE
+SET seq=excluded.seq;
+END;
+
+-- schema
+CREATE TRIGGER IF NOT EXISTS quorate_watch_inserted AFTER INSERT ON executions
+WHEN EXISTS(SELECT 1 FROM quorate_watched WHERE definition_id=new.definition_id) BEGIN
+INSERT INTO quorate_changes
+VALUES(new.definition_id,new.id,coalesce((SELECT max(seq) FROM quorate_changes WHERE definition_id=new.definition_id),0)+1)
+ON CONFLICT(definition_id,execution_id) DO UPDATE
+SET seq=excluded.seq;
+END;
+
+-- schema
+CREATE TRIGGER IF NOT EXISTS quorate_watch_moved AFTER UPDATE OF id,definition_id ON executions
+WHEN (old.id<>new.id OR old.definition_id<>new.definition_id)
+  AND EXISTS(SELECT 1 FROM quorate_watched WHERE definition_id=old.definition_id) BEGIN
+INSERT INTO quorate_changes
+VALUES(old.definition_id,old.id,coalesce((SELECT max(seq) FROM quorate_changes WHERE definition_id=old.definition_id),0)+1)
+ON CONFLICT(definition_id,execution_id) DO UPDATE
+SET seq=excluded.seq;
+END;
+
+-- schema
+CREATE TRIGGER IF NOT EXISTS quorate_watch_updated AFTER UPDATE OF id,definition_id,version,data ON executions
+WHEN EXISTS(SELECT 1 FROM quorate_watched WHERE definition_id=new.definition_id) BEGIN
+INSERT INTO quorate_changes
+VALUES(new.definition_id,new.id,coalesce((SELECT max(seq) FROM quorate_changes WHERE definition_id=new.definition_id),0)+1)
+ON CONFLICT(definition_id,execution_id) DO UPDATE
+SET seq=excluded.seq;
 END;
 
 -- schema
@@ -1020,6 +1076,12 @@ FROM(
 DELETE FROM quorate_migrations WHERE component='keys';
 
 -- schema
+DELETE FROM quorate_migrations WHERE component='watch';
+
+-- schema
+DROP TABLE IF EXISTS quorate_changes;
+
+-- schema
 DROP TABLE IF EXISTS quorate_fields;
 
 -- schema
@@ -1027,6 +1089,12 @@ DROP TABLE IF EXISTS quorate_keys;
 
 -- schema
 DROP TABLE IF EXISTS quorate_keys_changed;
+
+-- schema
+DROP TABLE IF EXISTS quorate_marks;
+
+-- schema
+DROP TABLE IF EXISTS quorate_watched;
 
 -- schema
 DROP TRIGGER IF EXISTS quorate_keys_deleted;
@@ -1038,7 +1106,22 @@ DROP TRIGGER IF EXISTS quorate_keys_inserted;
 DROP TRIGGER IF EXISTS quorate_keys_updated;
 
 -- schema
+DROP TRIGGER IF EXISTS quorate_watch_deleted;
+
+-- schema
+DROP TRIGGER IF EXISTS quorate_watch_inserted;
+
+-- schema
+DROP TRIGGER IF EXISTS quorate_watch_moved;
+
+-- schema
+DROP TRIGGER IF EXISTS quorate_watch_updated;
+
+-- schema
 INSERT INTO quorate_migrations(component,version) SELECT NULL,0 FROM quorate_fields LIMIT 1;
+
+-- schema
+INSERT INTO quorate_migrations(component,version) SELECT NULL,0 FROM quorate_watched LIMIT 1;
 
 -- schema (sqlite)
 CREATE TRIGGER IF NOT EXISTS quorate_inbox_stamped AFTER INSERT ON quorate_inbox WHEN (new.slot<0 AND new.due<>1) BEGIN
@@ -1499,6 +1582,9 @@ SELECT COALESCE(max(mark),0) AS mark FROM quorate_cache_tags WHERE space=?1 AND 
 -- SELECT quorate_cache_tags
 SELECT space,key,tag FROM quorate_cache_tags WHERE until<=?1 ORDER BY until LIMIT ?2;
 
+-- SELECT quorate_changes
+SELECT 1 AS one FROM quorate_changes WHERE 1=0;
+
 -- SELECT quorate_elections
 SELECT 1 AS one FROM quorate_elections WHERE 1=0;
 
@@ -1567,6 +1653,9 @@ SELECT token,version,lease_us,deadline_us-?2 AS remaining FROM quorate_locks WHE
 -- SELECT quorate_locks
 SELECT version FROM quorate_locks WHERE name='~';
 
+-- SELECT quorate_marks
+SELECT 1 AS one FROM quorate_marks WHERE 1=0;
+
 -- SELECT quorate_migrations
 SELECT coalesce(max(quorate_migrations.version),0) AS version FROM quorate_migrations WHERE quorate_migrations.component=?;
 
@@ -1609,6 +1698,9 @@ SELECT ?2 AS now,(SELECT fired FROM quorate_schedules WHERE name=?1) AS fired;
 
 -- SELECT quorate_schema
 SELECT version AS version FROM quorate_schema WHERE id=1;
+
+-- SELECT quorate_watched
+SELECT 1 AS one FROM quorate_watched WHERE 1=0;
 
 -- SELECT quorate_ws_commits
 SELECT 1 AS one FROM quorate_ws_commits WHERE 1=0;
@@ -2165,6 +2257,21 @@ SELECT 1 AS one FROM sqlite_master WHERE type='table' AND name='quorate_watched'
 
 -- SELECT sqlite_master
 SELECT 1 AS one FROM sqlite_master m JOIN pragma_table_info(m.name) p WHERE m.name=?1 AND p.name=?2;
+
+-- SELECT sqlite_master
+SELECT d.definition_id AS id,
+  CASE
+    WHEN (
+      SELECT count(*)
+      FROM sqlite_master
+      WHERE type='trigger'
+        AND name IN ('quorate_watch_inserted','quorate_watch_updated','quorate_watch_deleted','quorate_watch_moved')
+    )=4
+      THEN 1
+    ELSE 0
+  END AS served
+FROM (SELECT DISTINCT definition_id FROM quorate_watched) d
+ORDER BY 1;
 
 -- SELECT sqlite_master
 SELECT d.definition_id AS id,
@@ -6412,6 +6519,25 @@ WHERE (SELECT 1 FROM quorate_sent s WHERE s.token>=w.a AND s.token<w.b LIMIT 1)=
 -- demand
 SELECT definition AS definition,executions AS executions FROM quorate_demand;
 
+-- disable watch
+DELETE
+FROM quorate_changes
+WHERE definition_id=?1
+  AND execution_id IN (
+    SELECT execution_id
+    FROM quorate_changes
+    WHERE definition_id=?1
+      AND seq<(SELECT 9223372036854775807 WHERE NOT EXISTS(SELECT 1 FROM quorate_watched WHERE definition_id=?1))
+    ORDER BY seq
+    LIMIT ?2
+  );
+
+-- disable watch
+DELETE FROM quorate_marks WHERE definition_id=?1;
+
+-- disable watch
+DELETE FROM quorate_watched WHERE definition_id=?1;
+
 -- drop
 WITH w(seq,id,fingerprint,version,token,call_id,expires) AS (VALUES (?,?,?,?,?,?,?))
 DELETE
@@ -6567,6 +6693,28 @@ SELECT w.target,w.event
 FROM w
 WHERE NOT EXISTS(SELECT 1 FROM quorate_lost l WHERE l.id=w.id)
 ORDER BY w.n;
+
+-- enable watch
+DELETE
+FROM quorate_marks
+WHERE definition_id IN (
+  SELECT w.definition_id
+  FROM quorate_watched w
+  WHERE NOT (
+    (
+      SELECT count(*)
+      FROM sqlite_master
+      WHERE type='trigger'
+        AND name IN ('quorate_watch_inserted','quorate_watch_updated','quorate_watch_deleted','quorate_watch_moved')
+    )=4
+  )
+);
+
+-- enable watch
+DELETE FROM quorate_marks WHERE definition_id=?1 AND NOT EXISTS(SELECT 1 FROM quorate_watched WHERE definition_id=?1);
+
+-- enable watch
+INSERT INTO quorate_watched(definition_id,tx,trimmed) VALUES(?1,0,0) ON CONFLICT(definition_id) DO NOTHING;
 
 -- end of change
 UPDATE trace SET entry=?1 WHERE execution_id=?2 AND entry IN (?1,?3);
@@ -13827,3 +13975,102 @@ LIMIT ?2;
 
 -- waiting messages
 SELECT seq AS seq,target_id AS id FROM outbox WHERE seq>?1 ORDER BY seq LIMIT ?2;
+
+-- watch changes
+SELECT p.seq AS seq,p.id AS id,p.selected AS selected,e.definition_id AS definition,e.version AS version,e.commit_token AS token,
+  e.quorate_created AS created,e.quorate_moved AS moved,e.data AS data
+FROM (
+  SELECT r.seq AS seq,r.id AS id,count(*) OVER () AS selected,
+    sum(
+      coalesce((SELECT octet_length(x.data) FROM executions x WHERE x.id=r.id),0)
+    ) OVER (ORDER BY r.seq,r.id ROWS BETWEEN UNBOUNDED PRECEDING AND 1 PRECEDING) AS earlier
+  FROM (SELECT seq AS seq,execution_id AS id FROM quorate_changes WHERE definition_id=?1 AND seq>?4 ORDER BY seq LIMIT ?2) r
+) p
+  LEFT JOIN executions e ON e.id=p.id AND e.definition_id||''=?1
+WHERE coalesce(p.earlier,0)<?3;
+
+-- watch list
+SELECT p.seq AS seq,p.id AS id,p.selected AS selected,e.definition_id AS definition,e.version AS version,e.commit_token AS token,
+  e.quorate_created AS created,e.quorate_moved AS moved,e.data AS data
+FROM (
+  SELECT r.seq AS seq,r.id AS id,count(*) OVER () AS selected,
+    sum(
+      coalesce((SELECT octet_length(x.data) FROM executions x WHERE x.id=r.id),0)
+    ) OVER (ORDER BY r.seq,r.id ROWS BETWEEN UNBOUNDED PRECEDING AND 1 PRECEDING) AS earlier
+  FROM (
+    SELECT 0 AS seq,x.id AS id
+    FROM (
+      VALUES(''),('+'),('PENDING'),('PENDING+'),('RUNNING'),('RUNNING+'),('DONE'),('DONE+'),('CANCELLED'),('CANCELLED+'),
+        ('SUSPENDED'),('SUSPENDED+'),('CANCELLING'),('CANCELLING+'),('FAILED'),('FAILED+')
+    ) k
+      CROSS JOIN executions x
+    WHERE x.id IN (
+      SELECT y.id
+      FROM executions y
+      WHERE y.definition_id=?1 AND y.quorate_list=k.column1 AND y.id>substr(?4,2) AND y.id<x''
+      ORDER BY y.id
+      LIMIT ?2
+    )
+    ORDER BY x.id
+    LIMIT ?2
+  ) r
+) p
+  LEFT JOIN executions e ON e.id=p.id AND e.definition_id||''=?1
+WHERE coalesce(p.earlier,0)<?3;
+
+-- watch mark
+INSERT INTO quorate_marks(definition_id,token,writes,high,low)
+SELECT ?1,?3,?4,?5,?6
+WHERE coalesce((SELECT max(seq) FROM quorate_changes WHERE definition_id=?1),0)>=?2
+ON CONFLICT(definition_id,token) DO NOTHING;
+
+-- watch mark
+UPDATE quorate_marks
+SET writes=?4,high=?5
+WHERE definition_id=?1
+  AND token=?3
+  AND writes=?4-1
+  AND coalesce((SELECT max(seq) FROM quorate_changes WHERE definition_id=?1),0)>=?2
+  AND (SELECT writes FROM quorate_marks WHERE definition_id=?1 AND token=?6)>=?7;
+
+-- watch state
+SELECT w.trimmed AS trimmed,(SELECT writes FROM quorate_marks WHERE definition_id=?1 AND token=?2) AS writes,
+  coalesce((SELECT max(seq) FROM quorate_changes WHERE definition_id=?1),0) AS head,
+  coalesce((SELECT max(seq) FROM quorate_changes WHERE definition_id=?1),0) AS witness
+FROM quorate_watched w
+WHERE w.definition_id=?1
+  AND (
+    SELECT count(*)
+    FROM sqlite_master
+    WHERE type='trigger'
+      AND name IN ('quorate_watch_inserted','quorate_watch_updated','quorate_watch_deleted','quorate_watch_moved')
+  )=4;
+
+-- watch trim
+DELETE
+FROM quorate_changes
+WHERE definition_id=?1
+  AND execution_id IN (
+    SELECT execution_id
+    FROM quorate_changes
+    WHERE definition_id=?1 AND seq<(SELECT trimmed FROM quorate_watched WHERE definition_id=?1)
+    ORDER BY seq
+    LIMIT ?2
+  );
+
+-- watch trim
+DELETE
+FROM quorate_marks
+WHERE definition_id=?1 AND token<?2 AND high<(SELECT trimmed FROM quorate_watched WHERE definition_id=?1);
+
+-- watch trim
+UPDATE quorate_watched AS w
+SET trimmed=(SELECT max(low) FROM quorate_marks WHERE definition_id=?1 AND token<?2),tx=0
+WHERE w.definition_id=?1
+  AND w.trimmed<(SELECT max(low) FROM quorate_marks WHERE definition_id=?1 AND token<?2)
+  AND (
+    SELECT count(*)
+    FROM sqlite_master
+    WHERE type='trigger'
+      AND name IN ('quorate_watch_inserted','quorate_watch_updated','quorate_watch_deleted','quorate_watch_moved')
+  )=4;

@@ -148,6 +148,7 @@ func TestPositionsAreLostWithTheTriggers(t *testing.T) {
 }
 
 func TestAPositionLastsSevenDaysAndAnIdleOneLonger(t *testing.T) {
+	testkit.Slow(t)
 	faketime.Test(t, func(t *testing.T) {
 		const day = 24 * time.Hour
 		db := newSQLite(t)

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/client/rqlitetest"
+	"github.com/quorate/quorate/internal/base/clock"
 	"github.com/quorate/quorate/internal/base/faketime"
 	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/internal/testing/wire"
@@ -266,13 +267,19 @@ func drawConcurrently(t *testing.T, seed uint64, stores []*Store, maxPause time.
 	}
 }
 
+// slightlyAhead is the clock of a second process. In fake time, both would create records in the same microsecond, and
+// only the time of creation tells a record from an earlier one with its id.
+type slightlyAhead struct{}
+
+func (slightlyAhead) TimeOfDay() time.Time { return time.Now().Add(137 * time.Microsecond) }
+
 func TestNumbersStayUniqueThroughElections(t *testing.T) {
 	testkit.SlowConcurrent(t)
 	for seed := range uint64(testkit.Size(5, 100)) {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
 			faketime.Test(t, func(t *testing.T) {
 				c, open := newCluster(t, rqlitetest.Seed(seed), rqlitetest.Latency(10*time.Millisecond, 5*time.Millisecond))
-				stores := []*Store{open(), open()}
+				stores := []*Store{open(), newStore(t, clock.Engine{Engine: connectTo(t, c), Own: slightlyAhead{}})}
 				defer mustClose(t, stores[0])
 				defer mustClose(t, stores[1])
 				writes := rqlitetest.Match{Kind: rqlitetest.KindExecute, Probability: 0.1}

@@ -45,15 +45,17 @@ func wantCount(t testing.TB, s *Store, id string, n int) {
 func newCluster(t *testing.T, opts ...rqlitetest.Option) (*rqlitetest.Cluster, func(...Option) *Store) {
 	t.Helper()
 	c := rqlitetest.Start(t, append(opts, rqlitetest.InMemoryNetwork(), rqlitetest.LogLimit(0))...)
-	return c, func(opts ...Option) *Store {
-		eng, err := client.Open(t.Context(), c.URLs(), client.WithDialContext(c.DialContext), client.WithLogger(slog.New(slog.DiscardHandler)))
-		if err != nil {
-			t.Fatal(err)
-		}
-		s := newStore(t, eng, opts...)
-		t.Cleanup(func() { _ = eng.Close() })
-		return s
+	return c, func(opts ...Option) *Store { return newStore(t, connectTo(t, c), opts...) }
+}
+
+func connectTo(t *testing.T, c *rqlitetest.Cluster) engine.Engine {
+	t.Helper()
+	eng, err := client.Open(t.Context(), c.URLs(), client.WithDialContext(c.DialContext), client.WithLogger(slog.New(slog.DiscardHandler)))
+	if err != nil {
+		t.Fatal(err)
 	}
+	t.Cleanup(func() { _ = eng.Close() })
+	return eng
 }
 
 // Updates that wait together land together, in order, each with its own version.

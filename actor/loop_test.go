@@ -512,6 +512,27 @@ func TestLoopsBackOffAndLogOnceAMinute(t *testing.T) {
 	})
 }
 
+func TestARelayGetsThroughToAFlakyRecipient(t *testing.T) {
+	withLoopCase(t, func(c *loopCase) {
+		const messages = 500
+		emitAll(c.T, c.invoices, "", messages, "a")
+		var sends atomic.Int64
+		runRelay(c.T, c.process().Store, "", func(_ context.Context, page []store.OutboxEntry) error {
+			for range page {
+				if sends.Add(1)%100 == 0 {
+					return errFunds
+				}
+			}
+			return nil
+		})
+		pass(10 * time.Second)
+		counter := recordsCase{T: c.T, rival: c.s}
+		if left := counter.countRows("outbox"); left > 0 || sends.Load() > 2*messages {
+			c.Errorf("%d messages are left after %d sends", left, sends.Load())
+		}
+	})
+}
+
 func TestADisconnectedRelayStopsBeforeAnotherStarts(t *testing.T) {
 	withLoopCase(t, func(c *loopCase) {
 		emitAll(c.T, c.invoices, "", 1, "a")

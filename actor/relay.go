@@ -20,12 +20,13 @@ import (
 // or that of [coordination.New] if the tables of leases cannot be created.
 //
 // fn gets a page of up to 1,000 messages or about a megabyte. First deliveries are in the order in which each record has
-// emitted them. A page is removed once fn has returned nil. After an error, which is logged, the whole page is delivered
-// again, with pauses that grow to a minute. Later messages wait for it, so fn must drop a message that can never be delivered.
+// emitted them. A page is removed once fn has returned nil. After an error, which is logged, its messages are delivered again,
+// in pages that begin with one message and double. The pauses between errors grow to a minute. Later messages wait, so fn
+// must drop a message that can never be delivered.
 // A row that is not an event is logged, and stays in the outbox.
 //
 // One process delivers at a time, under a lease that it holds only while there are messages. The context of fn ends if
-// the lease is lost. Another process takes over within 15 s of a crash. If nothing fails, each message is delivered once.
+// the lease is lost. Another process takes over within 15 s of a crash. If nothing fails or is interrupted, each message is delivered once.
 // [Store.Close] ends the context of fn and waits for it, so fn must not close the store.
 //
 // Relay polls four times a second. A poll writes nothing, and reads at most 2,000 messages of all targets. A page also reads
@@ -37,7 +38,7 @@ func (s *Store) Relay(ctx context.Context, target string, fn func(context.Contex
 	if err := checkOptionalName("target", target); err != nil {
 		return err
 	}
-	r := &relay{outbox: polling.Outbox{Store: s.st, Target: target}, fn: fn}
+	r := &relay{outbox: polling.Outbox{Store: s.st, Target: target}, fn: fn, pageSize: polling.Window}
 	return s.runLoop(ctx, s.commits.failures.log.With("target", target), r.run)
 }
 
@@ -56,6 +57,8 @@ type relay struct {
 
 	unreadable map[int64]bool // the rows that the latest page has left out
 	failures   int            // of fn, in a row
+	// pageSize starts again at 1 after a failure. A recipient that fails now and then might never get through a full page.
+	pageSize int
 }
 
 func (r *relay) run(ctx context.Context, l *loop) error {
@@ -170,7 +173,8 @@ func (r *relay) readPage(ctx context.Context) (messages []polling.Message, entri
 		}
 	}
 	r.unreadable = unreadable
-	return messages, entries, nil
+	n := min(len(entries), r.pageSize)
+	return messages[:n], entries[:n], nil
 }
 
 func (r *relay) deliver(ctx context.Context, entries []store.OutboxEntry) bool {
@@ -179,10 +183,12 @@ func (r *relay) deliver(ctx context.Context, entries []store.OutboxEntry) bool {
 	}
 	if err := r.fn(ctx, entries); err != nil {
 		r.failures++
+		r.pageSize = 1
 		r.warn(ctx, "a delivery failed, and will be retried", "failures", r.failures, "error", err)
 		return false
 	}
 	r.failures = 0
+	r.pageSize = min(2*r.pageSize, polling.Window)
 	return true
 }
 

@@ -66,7 +66,10 @@ const patience = 5 * time.Second
 // The error is [engine.ErrSchema] if the role lacks a right, or if PostgreSQL did not grant the lock. After an error, the
 // rows may be stored without the triggers, so a row alone does not show that a declaration is in force.
 func (s *Set) Enable(ctx context.Context, eng engine.Engine, c Change) error {
-	err := s.withRights().Run(ctx, eng)
+	err := errIfRestoring(ctx, eng)
+	if err == nil {
+		err = s.withRights().Run(ctx, eng)
+	}
 	if err == nil {
 		_, err = eng.Exec(enginectx.ByIndex.Mark(ctx), c.Statements)
 	}
@@ -74,6 +77,19 @@ func (s *Set) Enable(ctx context.Context, eng engine.Engine, c Change) error {
 		err = s.repair(ctx, eng, c)
 	}
 	return c.explain(err)
+}
+
+// errIfRestoring refuses a table of executions whose rows pg_restore may still be copying, which it does before it creates
+// the indexes. A trigger could make that copy fail, and so leave the table empty.
+func errIfRestoring(ctx context.Context, eng engine.Engine) error {
+	if eng.Traits().Dialect != engine.PostgreSQL {
+		return nil
+	}
+	rows, err := read(ctx, eng, `SELECT 1 AS one FROM pg_index WHERE indrelid=to_regclass('executions') AND indisunique`)
+	if err == nil && len(rows) == 0 {
+		return fmt.Errorf("%w: the table executions is missing or has no primary key, as during a restore", engine.ErrSchema)
+	}
+	return err
 }
 
 // Withdraw runs the statements of a withdrawal, and takes the definitions that are left without a row out of the

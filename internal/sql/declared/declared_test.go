@@ -184,6 +184,17 @@ func (withoutRights) Define(context.Context, []string) error {
 	return &engine.Error{Op: "define", Outcome: engine.NotApplied, Reason: engine.ErrUnauthorized}
 }
 
+func TestNothingIsEnabledDuringARestore(t *testing.T) {
+	eng := openPostgres(t)
+	must(t, eng.Define(t.Context(), []string{`ALTER TABLE executions DROP CONSTRAINT executions_pkey`}))
+	if err := births.Enable(t.Context(), eng, declare("a")); !errors.Is(err, engine.ErrSchema) {
+		t.Errorf("got %v, want ErrSchema", err)
+	}
+	if exists, err := births.Exists(t.Context(), eng); exists || err != nil {
+		t.Errorf("the tables exist: %v, %v", exists, err)
+	}
+}
+
 func TestARoleWithoutRightsLearnsTheCommand(t *testing.T) {
 	onEngines(t, func(t *testing.T, eng engine.Engine) {
 		err := births.Enable(t.Context(), withoutRights{eng}, declare("a"))

@@ -11,6 +11,8 @@ import (
 	"sync/atomic"
 	"testing"
 
+	"github.com/quorate/quorate/client/rqlitetest"
+	"github.com/quorate/quorate/internal/base/faketime"
 	"github.com/quorate/quorate/internal/sql/keys"
 	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/internal/testing/wire"
@@ -233,6 +235,26 @@ func (c keysCase) wantUndeclared(field string) {
 		_, _ = c.members.In(tx).LoadBy(field, "a@x")
 		return nil
 	})), store.ErrSchema)
+}
+
+// The first copy of the save may still arrive once the key is free, so the refusal of the second decides nothing.
+func TestAnUnknownOutcomeIsNotTaken(t *testing.T) {
+	faketime.Test(t, func(t *testing.T) {
+		c, open := newCluster(t)
+		s := open()
+		defer mustClose(t, s)
+		members := RecordsOf[member](s, "member")
+		if err := members.EnsureUnique(t.Context(), "email"); err != nil {
+			t.Fatal(err)
+		}
+		ann := Record[member]{Value: member{Email: "ann@x"}}
+		await(t, members.Save(t.Context(), ann))
+		c.Inject(rqlitetest.Match{Kind: rqlitetest.KindExecute, Times: 1}, rqlitetest.ResetApplied())
+		_, err := members.Save(t.Context(), ann).Await(t.Context())
+		if !errors.Is(err, store.ErrOutcomeUnknown) || errors.Is(err, store.ErrTaken) || errors.As(err, new(*store.TakenError)) {
+			t.Errorf("got %v, want only an unknown outcome", err)
+		}
+	})
 }
 
 func TestLookupsWithoutTablesFailAlone(t *testing.T) {

@@ -39,6 +39,14 @@ type explained struct{ meaning, cause error }
 func (e explained) Error() string   { return e.meaning.Error() }
 func (e explained) Unwrap() []error { return []error{e.meaning, e.cause} }
 
+// unexplained undoes explainKeys. The refusal of one copy does not show that a write of unknown outcome stored nothing.
+func unexplained(err error) error {
+	if e, ok := errors.AsType[explained](err); ok {
+		return e.cause
+	}
+	return err
+}
+
 // explainKeys returns the error of a plan that was not applied, as its callers get it. err is the engine's error.
 func explainKeys(p *plan.Plan, batch []*Write, err error) error {
 	if len(batch) > 1 { // The refusal may be another write's.

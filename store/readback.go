@@ -91,7 +91,7 @@ func (a *applier) reportUnknownWithRow(w *Write, row versionRow, reason error) {
 		reason = errPossiblyDeleted // The failed check of a tombstone would look like a fault in the commit.
 	}
 	if err := row.check(w.encoded.ID); err != nil {
-		reason = errors.Join(reason, err)
+		reason = errors.Join(unexplained(reason), err)
 	}
 	a.reportUnknown(w, unknown, reason)
 }

@@ -48,7 +48,9 @@ func (c Committed) state() Execution {
 	if c.ownState != (ownState{}) { // The comparison saves most calls the allocation that hidden.Of causes.
 		return *(*hidden.Of(new(c.ownState))).Clone()
 	}
-	return *c.write.Next()
+	e := *c.write.state
+	c.write.advance(&e)
+	return e
 }
 
 // Committed returns the result of a commit that [Store.Apply] has reported as successful.

@@ -115,7 +115,7 @@ func printCommandHelp(out io.Writer, k *command) {
 }
 
 func printHelpRow(out io.Writer, name, text string) {
-	fmt.Fprintf(out, "  %-22s%s\n", name, text)
+	fmt.Fprintf(out, "  %-21s %s\n", name, text)
 }
 
 // usage returns the command's name with its arguments.

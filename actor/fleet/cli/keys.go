@@ -1,6 +1,8 @@
 package cli
 
 import (
+	"fmt"
+
 	"github.com/quorate/quorate/actor/fleet/internal/ops/oncall"
 	"github.com/quorate/quorate/store"
 )
@@ -28,7 +30,7 @@ func (c *call) idToShow() (string, error) {
 	case err != nil:
 		return "", err
 	case len(page.Items) == 0:
-		return "", &store.NotFoundError{}
+		return "", fmt.Errorf("%w this key", errNoMatch)
 	case len(page.Items) > 1:
 		return "", usagef("several records have this key: use %s list -key", c.self)
 	}

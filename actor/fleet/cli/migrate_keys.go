@@ -49,6 +49,13 @@ func (c *call) migrateKeys(ctx context.Context, eng engine.Engine) error {
 		if err := keys.Declare(ctx, eng, field, i < len(c.keys.unique), "" /* command */); err != nil {
 			return fmt.Errorf("declare the key %v: %w", field, err)
 		}
+		isUsed, err := keys.IsUsed(ctx, eng, field)
+		if err != nil {
+			return err
+		}
+		if !isUsed {
+			c.note("Warning: no record has a key in %v. If some should, check the definition and the field's name in JSON.", field)
+		}
 	}
 	return nil
 }

@@ -3,6 +3,7 @@ package cli
 import (
 	"context"
 	"errors"
+	"io"
 	"log/slog"
 	"path/filepath"
 	"strings"
@@ -50,7 +51,12 @@ func TestMigrateDeclaresAndDropsKeys(t *testing.T) {
 		o.expect(exitUsage, "DEFINITION:FIELD", "migrate", "-unique", "Email")
 		o.expect(exitUsage, "", "migrate", "-down", "-unique", "app:user:Email")
 		o.expect(0, "was not declared", "migrate", "-drop-key", "app:user:Email")
-		o.expect(0, "", "migrate", "-unique", "app:user:Email", "-index", "app:user:Team")
+		o.expect(0, "no record has a key in app:user:email", "migrate", "-unique", "app:user:email")
+		var warnings strings.Builder
+		args := []string{"migrate", "-unique", "app:user:Email", "-index", "app:user:Team"}
+		if code := run(o.Context(), args, o.db, strings.NewReader(""), io.Discard, &warnings); code != 0 || warnings.Len() > 0 {
+			o.Errorf("exit code %d: %s", code, &warnings)
+		}
 		o.wantKeysInForce()
 
 		o.expect(0, "", "migrate", "-drop-key", "app:user:Email")

@@ -79,7 +79,7 @@ func TestRecordsAreShownFoundAndErasedWithTheirKeys(t *testing.T) {
 		o.refuse(0, "no such execution", "list", "-key", "member:email=secret")
 
 		o.expect(0, "Erased: 1 execution", "erase", "-yes", "ann")
-		o.refuse(exitMissing, "not found", "show", "-key", ann)
+		o.refuse(exitMissing, "nothing matches this key", "show", "-key", ann)
 		rows, err := query.Rows(o.Context(), o.store, "", "SELECT DISTINCT execution_id AS id FROM quorate_keys")
 		if err != nil || len(rows) != 1 || rows[0].Text(0) != "bob" {
 			o.Errorf("the records %v have keys: %v", rows, err)

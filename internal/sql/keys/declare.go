@@ -123,6 +123,13 @@ func changeOf(eng engine.Engine, command string, stmts ...engine.Statement) decl
 	return declared.Change{Command: command, Statements: append([]engine.Statement{renewal}, stmts...)}
 }
 
+// IsUsed reports whether any record has a key in a declared field.
+func IsUsed(ctx context.Context, eng engine.Engine, f Field) (bool, error) {
+	sql := `SELECT 1 AS one FROM quorate_keys WHERE name=` + NameOf("?", "?") + ` LIMIT 1`
+	rows, err := read(ctx, eng, engine.Statement{SQL: sql, Args: query.Args(engine.Text, f.Definition, f.Name)})
+	return len(rows) > 0, err
+}
+
 // Drop removes the declarations of a field, and its keys. It also finishes an interrupted call.
 func Drop(ctx context.Context, eng engine.Engine, f Field) (wasDeclared bool, err error) {
 	exists, err := declared.Keys.Exists(ctx, eng)

@@ -37,7 +37,8 @@ var ErrRolledBack = errors.New("rolled back")
 // version that is now stored.
 //
 // A process remembers the versions of a few thousand recently used executions. Deleting and
-// recreating an execution does not count as a rollback.
+// recreating an execution does not count as a rollback, unless two processes have begun both
+// creations in the same microsecond.
 type RolledBackError struct {
 	// ID is the execution's id.
 	ID string

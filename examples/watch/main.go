@@ -24,9 +24,13 @@ type Flag struct{ On bool }
 func follow(ctx context.Context, flags *actor.Records[Flag], publish func(map[string]Flag)) error {
 	all := map[string]Flag{}
 	for changes, err := range flags.Watch(ctx, "") {
-		if errors.Is(err, store.ErrPositionLost) {
-			return follow(ctx, flags, publish) // The database was restored, so start again.
-		} else if err != nil {
+		switch {
+		case errors.Is(err, store.ErrPositionLost):
+			return follow(ctx, flags, publish) // Changes may be missing, so start again.
+		case errors.Is(err, store.ErrInvalidData):
+			log.Print(err)
+			changes = actor.Changes[Flag]{Deleted: []string{changes.Records[0].ID}}
+		case err != nil:
 			return err
 		}
 		for _, record := range changes.Records {

@@ -11,6 +11,7 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
+	"github.com/quorate/quorate/internal/base/retry"
 	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -48,6 +49,10 @@ func TestJobReplacesItself(t *testing.T) {
 				var charges atomic.Int64
 				var bill billing
 				bill = harness.PlainJob(f, name, func(own context.Context, month int) (err error) {
+					// A successor that is due can start before its worker has heard of another process's request.
+					if month > 1 && script == "own now other" && !retry.Sleep(own, 5*time.Second) {
+						return own.Err()
+					}
 					charges.Add(1)
 					if month > 1 {
 						return nil

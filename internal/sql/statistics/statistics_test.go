@@ -17,6 +17,7 @@ import (
 	"github.com/quorate/quorate/client/rqlited"
 	"github.com/quorate/quorate/client/rqlitetest"
 	"github.com/quorate/quorate/internal/base/faketime"
+	"github.com/quorate/quorate/internal/sql/declared"
 	"github.com/quorate/quorate/internal/sql/query"
 	"github.com/quorate/quorate/internal/sql/sqllex"
 	"github.com/quorate/quorate/internal/sql/statistics"
@@ -68,6 +69,9 @@ func createTables(t *testing.T, eng engine.Engine) {
 	logs := must(workspace.New(t.Context(), eng))
 	must(rules.New(t.Context(), logs))
 	check(logs.Close())
+	for _, set := range declared.All {
+		check(set.Component.Run(t.Context(), eng))
+	}
 }
 
 // fill leaves n rows in some of our tables, and one in a table of the application.

@@ -166,20 +166,21 @@ func TestNormalEventsAreNotLogged(t *testing.T) {
 		w.create(t, "a")
 		before := w.log.String()
 		stale := w.load(t, "a")
-		e := await(t, w.s.Save(t.Context(), w.load(t, "a"))).Execution()
+		e := await(t, w.s.Commit(t.Context(), &store.Commit{Execution: w.load(t, "a"), ProcessedEvent: "the same"})).Execution()
 		const n = 500
 		for i := range n {
 			// A duplicate of an event, which its worker drops or commits again.
 			if i%2 == 0 {
-				e = await(t, w.s.Commit(t.Context(), &store.Commit{Execution: e, ProcessedEvent: "the same"})).Execution()
+				_, err := w.s.Commit(t.Context(), &store.Commit{Execution: e, ProcessedEvent: "the same"}).Await(t.Context())
+				wantErr(t, err, store.ErrGone)
 			} else if processed := await(t, w.s.IsProcessed(t.Context(), "a", "the same")); !processed {
 				t.Fatal("the event is not in the ledger")
 			}
 			_, err := w.s.Commit(t.Context(), full(stale)).Await(t.Context())
 			wantErr(t, err, store.ErrConflict)
 		}
-		if c := w.s.Stats().Outcomes; c.Conflicts != n {
-			t.Errorf("%d conflicts were counted, want %d", c.Conflicts, n)
+		if c := w.s.Stats().Outcomes; c.Conflicts != n+n/2 {
+			t.Errorf("%d conflicts were counted, want %d", c.Conflicts, n+n/2)
 		}
 		log := strings.TrimPrefix(w.log.String(), before)
 		if lines(log, "level=ERROR")+lines(log, "level=WARN") != 0 || strings.Count(log, "\n") > 3 {

@@ -15,6 +15,9 @@ import (
 // maxTransactionIDs is how many records a transaction may ask for.
 const maxTransactionIDs = 100
 
+// transactOp names the only update whose Tx the application sees.
+const transactOp = "transact"
+
 // Transact calls fn, and stores all of its changes or none, as if fn ran alone at one instant. That also covers the
 // records that fn has only read, or found absent. fn reaches records through [Records.In]. They may have different
 // definitions, and the timers, messages, jobs and SQL of their commits are part of the transaction.
@@ -49,7 +52,7 @@ func (s *Store) Transact(ctx context.Context, fn func(tx *Tx) error, prefetch ..
 		}
 		ids = append(ids, id)
 	}
-	return withoutResult(s.submitUpdate(ctx, "transact", fn, ids, invalid))
+	return withoutResult(s.submitUpdate(ctx, transactOp, fn, ids, invalid))
 }
 
 func withoutResult(f *UpdateFuture) *DoneFuture {
@@ -88,7 +91,11 @@ type Tx struct {
 }
 
 func newTx(o *owner, u *update) *Tx {
-	tx := &Tx{owner: o, u: u}
+	tx := &o.reusedTx
+	if u.name == transactOp { // Its function might keep the Tx, which must then stay invalid.
+		tx = new(Tx)
+	}
+	*tx = Tx{owner: o, u: u}
 	tx.views, tx.changes = tx.viewsRoom[:0], tx.changesRoom[:0]
 	return tx
 }
@@ -311,7 +318,7 @@ func (tx *Tx) prepare(c *store.Commit) (*store.Write, error) {
 func (tx *Tx) describe(v *view, c *store.Commit, w *store.Write) change {
 	st := hidden.Of(tx.owner.updater.core.st)
 	needsOwnTransaction, hasEarlierJob := st.Exclusive(c)
-	ch := change{record: v.record, write: w, state: w.Next(), hasSessionSQL: st.HasSessionSQL(c), needsOwnTransaction: needsOwnTransaction}
+	ch := change{record: v.record, write: w, state: st.Advance(w), hasSessionSQL: st.HasSessionSQL(c), needsOwnTransaction: needsOwnTransaction}
 	ch.hasSideEffects = len(c.Emits)+len(c.Timers)+len(c.Spawns)+len(c.Sends)+len(c.Children)+len(c.Replies) > 0
 	ch.consumes = len(c.Fires)+len(c.Takes) > 0
 	ch.touchesInputs = ch.consumes || len(c.Timers) > 0

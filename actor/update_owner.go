@@ -45,6 +45,7 @@ type owner struct {
 	isRecorded map[event]bool      // what checkEvents has found out about these records
 	group      *group
 	calling    *update // the update whose function is running
+	reusedTx   Tx
 
 	// groupLimit halves when a group fails for which some of its updates are not to blame, and doubles after a success.
 	groupLimit int

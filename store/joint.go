@@ -34,7 +34,13 @@ type share struct {
 	emits, spawns int
 }
 
-// PrepareJoint merges changes into one write, and takes them over. Each is a commit that was built on [Write.Next] of the
+// Advance is [Write.Next] without a copy, so the result must not be modified. Call it once for each change of a joint.
+func (bridge) Advance(w *Write) *Execution {
+	w.advance(w.state)
+	return w.state
+}
+
+// PrepareJoint merges changes into one write, and takes them over. Each is a commit that was built on what Advance gave for the
 // previous change of its execution, if there is one. The write conflicts unless all executions in read are unchanged.
 // These include the changed ones, and one with version 0 must be absent. It deletes the executions with the ids in
 // removed, each of which needs a change. It also conflicts if a record has one of the absent keys.
@@ -226,7 +232,6 @@ func (bridge) Results(head *Write) []Committed {
 		*done = s.commit.Committed()
 		if s.change != s.commit {
 			done.Version = s.change.encoded.Version
-			s.change.advance(s.change.state)
 			*hidden.Of(done) = s.change.state
 		}
 		done.Outbox = outbox.part(0, s.emits)

@@ -48,9 +48,7 @@ func (c Committed) state() Execution {
 	if c.ownState != (ownState{}) { // The comparison saves most calls the allocation that hidden.Of causes.
 		return *(*hidden.Of(new(c.ownState))).Clone()
 	}
-	e := *c.write.state
-	c.write.advance(&e)
-	return e
+	return *c.write.Next()
 }
 
 // Committed returns the result of a commit that [Store.Apply] has reported as successful.

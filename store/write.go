@@ -79,8 +79,7 @@ func (w *Write) Next() *Execution {
 // advance gives the committed state its new version.
 func (w *Write) advance(e *Execution) {
 	e.Version = w.encoded.Version
-	e.base = base{token: w.encoded.Token, definition: w.encoded.Definition, list: w.encoded.List, parent: e.ParentID, err: e.Error, created: w.encoded.Created, moved: w.encoded.Moved}
-	e.base.expires = expiryMicros(e.ExpiresAt)
+	e.base = base{token: w.encoded.Token, definition: w.encoded.Definition, list: w.encoded.List, parent: e.ParentID, err: e.Error, created: w.encoded.Created, moved: w.encoded.Moved, expires: e.base.expires}
 }
 
 // PrepareCommit validates and encodes a commit for [Store.Apply]. It does not block. Any error is
@@ -112,6 +111,7 @@ func (s *Store) PrepareCommit(c *Commit) (*Write, error) {
 	}{state: *e}
 	w, r := &all.w, &all.r
 	w.state = &all.state
+	w.state.base.expires = expiryMicros(e.ExpiresAt) // In advance, this call would keep Next from being inlined.
 	w.reloadsAfterConflict = hidden.Of(c).ReloadsAfterConflict
 	*hidden.Of(&w.requester) = s.requester
 	w.encoded = plan.Write{Kind: plan.KindCommit, ID: e.ID, Token: ids.OrderedAt(now), Commit: r}

@@ -72,6 +72,7 @@ func commits() []bound {
 			is("blocker", few, 0, "its keys, and the server's sessions").only(onPostgres),
 			is("surroundings", 0, 0, "the catalog, for who may use the tables").only(onPostgres),
 			is("SELECT pg_attribute", 0, 0, "the schema").only(onPostgres),
+			is("SELECT pg_index", 0, 0, "the schema").only(onPostgres),
 			is("SELECT", 0, 0, "no table").rare(),
 			is("SELECT quorate_inbox", few, 0, "the highest number, which its sequence must not be behind").only(onPostgres),
 			is("SELECT quorate_received", few, 0, "the same").only(onPostgres),

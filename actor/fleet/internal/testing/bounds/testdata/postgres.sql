@@ -2876,6 +2876,9 @@ SELECT i.relnamespace::regnamespace||'.quorate_inbox' AS inbox,s.relnamespace::r
 FROM pg_class i,pg_class s
 WHERE i.oid='quorate_inbox'::regclass AND s.oid='quorate_sent'::regclass;
 
+-- SELECT pg_index
+SELECT 1 AS one FROM pg_index WHERE indrelid=to_regclass('executions') AND indisunique;
+
 -- SELECT pg_trigger
 SELECT d.definition_id AS id,
   CASE

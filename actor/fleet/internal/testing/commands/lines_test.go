@@ -54,7 +54,16 @@ var untried = map[string]string{
 	"-db":     "it is $QUORATE_DB in each line",
 	"-json":   "each line by id that only reads is repeated with it",
 	"-yes":    "each line has it, but for one of each command",
+
+	"-key":      lacksDeclarations,
+	"-index":    lacksDeclarations,
+	"-unique":   lacksDeclarations,
+	"-drop-key": lacksDeclarations,
+	"-watch":    lacksDeclarations,
+	"-unwatch":  lacksDeclarations,
 }
+
+const lacksDeclarations = "the release has neither keys nor watches"
 
 // flagExamples returns the uses of each flag. Their words are separated by spaces, and _ stands for a space in a word.
 func flagExamples() map[string][]string {

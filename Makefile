@@ -21,7 +21,7 @@ IN_NESTED = set -e; for module in $(NESTED); do ( \
 		export CGO_CFLAGS=-O0; race=; \
 	fi; $(1) ); done
 
-# The tests of bench and examples have this build tag, so that a plain "go test ./..." does not link them.
+# The tests across packages, and those of bench and examples, have this build tag, so that a plain "go test ./..." does not build them.
 EXTRA = -tags extra
 
 SHIPPED = ./actor/... ./batcher/... ./client/... ./store/...
@@ -50,7 +50,7 @@ help: ## Show this help
 		'  go test -run . ./batcher               Test the package that you changed' \
 		'  go test ./internal/testing/structure   Check the docs, the layers and the style' \
 		'  make lint                              Run gofmt, vet and staticcheck' \
-		'  go test ./...                          Test all packages before you push' \
+		'  go test -tags extra ./...              Test all packages before you push' \
 		'' 'All targets:'
 	@grep -hE '^[a-z-]+:.*##' $(MAKEFILE_LIST) | awk -F ':.*## ' '{printf "  %-18s %s\n", $$1, $$2}'
 
@@ -106,7 +106,7 @@ test-long: ## Run every test at its full size
 	QUORATE_LONG=1 $(MAKE) --no-print-directory test-all
 
 # A test that repeats itself for each engine runs only on SQLite, and a slow one only if it is about concurrency.
-RACE = $(GO) test -race $(PLAIN_SQLITE) $(NOT_INLINED) -timeout 30m -skip '$(OTHER_ENGINES)'
+RACE = $(GO) test $(EXTRA) -race $(PLAIN_SQLITE) $(NOT_INLINED) -timeout 30m -skip '$(OTHER_ENGINES)'
 
 .PHONY: test-race
 test-race: ## Test the fleet, the store and the engines with the race detector
@@ -144,7 +144,7 @@ compat: ## Check compatibility with earlier releases
 	GO=$(GO) .ci/api
 	$(GO) test $(EXTRA) -run . ./internal/testing/compat ./examples/order
 	$(GO) test -run '^TestCompat' ./internal/sql/schemafiles ./actor/fleet/cli
-	QUORATE_LONG=1 $(GO) test -count 1 -timeout 20m -run '^TestCompat(Behaviour|Newest)' ./actor/fleet/internal/testing/metamorphic ./internal/testing/compat
+	QUORATE_LONG=1 $(GO) test $(EXTRA) -count 1 -timeout 20m -run '^TestCompat(Behaviour|Newest)' ./actor/fleet/internal/testing/metamorphic ./internal/testing/compat
 
 # It needs RQLITED, QUORATE_POSTGRES_URL and pg_dump.
 .PHONY: baseline
@@ -224,23 +224,23 @@ chaos-fleet: ## Kill and cut off workers, and check that events apply once
 # of the whole fleet), EDITS (changed workflows), LOADS (on the store), SCRIPTS (compared with the model) and PROGRAMS (generated).
 .PHONY: simulate
 simulate: ## Run the seeded simulations at a large size
-	$(GO) test ./actor/fleet/internal/testing/sim -count 1 -timeout 0 -v -run Seeds -from $${FROM:-1} -seeds $${SEEDS:-10000} -for $${FOR:-0}
-	QUORATE_LONG=1 $(GO) test ./actor/fleet/internal/testing/jobstest -count 1 -timeout 0 -run JobsInAStorm -from $${FROM:-1} -seeds $${STORMS:-100}
+	$(GO) test $(EXTRA) ./actor/fleet/internal/testing/sim -count 1 -timeout 0 -v -run Seeds -from $${FROM:-1} -seeds $${SEEDS:-10000} -for $${FOR:-0}
+	QUORATE_LONG=1 $(GO) test $(EXTRA) ./actor/fleet/internal/testing/jobstest -count 1 -timeout 0 -run JobsInAStorm -from $${FROM:-1} -seeds $${STORMS:-100}
 	QUORATE_LONG=1 $(GO) test ./actor/fleet/flow -count 1 -timeout 0 -run 'MarkerInAnyPosition|EditedCodeSideBySide' -flow.seeds $${EDITS:-500}
 	$(GO) test ./actor -count 1 -timeout 0 -run NoDisturbance -from $${FROM:-1} -seeds $${LOADS:-1000}
-	$(GO) test ./actor/fleet/internal/testing/model -count 1 -timeout 0 -run Seeds -from $${FROM:-1} -seeds $${SCRIPTS:-2000}
-	$(GO) test ./actor/fleet/internal/testing/metamorphic -count 1 -timeout 0 -run 'Seeds|TestVersion|TestEdit|TestOutage|TestRenamed' -from $${FROM:-1} -seeds $${PROGRAMS:-500}
+	$(GO) test $(EXTRA) ./actor/fleet/internal/testing/model -count 1 -timeout 0 -run Seeds -from $${FROM:-1} -seeds $${SCRIPTS:-2000}
+	$(GO) test $(EXTRA) ./actor/fleet/internal/testing/metamorphic -count 1 -timeout 0 -run 'Seeds|TestVersion|TestEdit|TestOutage|TestRenamed' -from $${FROM:-1} -seeds $${PROGRAMS:-500}
 
 # FAULTS is a pattern for their names.
 .PHONY: simulate-faults
 simulate-faults: ## Plant known faults, and check that the simulation finds each
-	$(GO) test ./actor/fleet/internal/testing/sim -count 1 -timeout 0 -v -run 'Faults/($(FAULTS))' -mutate
+	$(GO) test $(EXTRA) ./actor/fleet/internal/testing/sim -count 1 -timeout 0 -v -run 'Faults/($(FAULTS))' -mutate
 
 .PHONY: fuzz
 fuzz: ## Fuzz each decoder for FUZZTIME (default 10s)
 	@set -e; for pkg in $$($(GO) list ./...); do \
-		for f in $$($(GO) test -list '^Fuzz' $$pkg | grep '^Fuzz' || true); do \
-			echo "fuzz $$pkg $$f"; $(GO) test -run '^$$' -fuzz "^$$f\$$" -fuzztime $${FUZZTIME:-10s} -fuzzminimizetime 1x $$pkg; \
+		for f in $$($(GO) test $(EXTRA) -list '^Fuzz' $$pkg | grep '^Fuzz' || true); do \
+			echo "fuzz $$pkg $$f"; $(GO) test $(EXTRA) -run '^$$' -fuzz "^$$f\$$" -fuzztime $${FUZZTIME:-10s} -fuzzminimizetime 1x $$pkg; \
 		done; \
 	done
 

@@ -2,17 +2,27 @@ package structure
 
 import (
 	"path"
+	"slices"
 	"strings"
 	"testing"
 )
 
+// taggedFolders hold the tests that a plain "go test ./..." leaves out.
+var taggedFolders = []string{
+	"actor/fleet/internal/testing/",
+	"actor/fleet/internal/worker/workertest/",
+	"bench/",
+	"examples/",
+	"internal/testing/compat/",
+}
+
 // A test file without the tag would make "go test ./..." link its package, or fail for lack of the tagged files beside it.
-func TestTestsOfBenchAndExamplesHaveTheirBuildTag(t *testing.T) {
+func TestExtraTestsHaveTheirBuildTag(t *testing.T) {
 	files := repository(t, "_test.go", "go.mod")
 	checked := 0
 	for name, source := range files {
-		folder, _, _ := strings.Cut(name, "/")
-		if folder != "bench" && folder != "examples" || isInNestedModule(files, name) {
+		holdsFile := func(folder string) bool { return strings.HasPrefix(name, folder) }
+		if !slices.ContainsFunc(taggedFolders, holdsFile) || isInNestedModule(files, name) {
 			continue
 		}
 		checked++

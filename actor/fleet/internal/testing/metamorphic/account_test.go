@@ -1,4 +1,4 @@
-//go:build !upto_b878574
+//go:build extra && !upto_b878574
 
 package metamorphic
 

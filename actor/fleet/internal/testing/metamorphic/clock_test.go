@@ -1,4 +1,4 @@
-//go:build !compared
+//go:build extra && !compared
 
 package metamorphic
 

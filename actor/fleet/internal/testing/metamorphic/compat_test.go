@@ -1,4 +1,4 @@
-//go:build !compared
+//go:build extra && !compared
 
 package metamorphic
 
@@ -52,7 +52,7 @@ func TestCompatBehaviourOfPrograms(t *testing.T) {
 
 // buildTags leave out the files that need this tree's internal packages, and the features that one of the pair lacks.
 func buildTags(t *testing.T, pair compat.Pair) string {
-	tags := []string{"compared"}
+	tags := []string{"extra", "compared"}
 	for _, release := range slices.Concat(compat.ReleasesFrom(t, pair.Earlier), compat.ReleasesFrom(t, pair.Later)) {
 		tags = append(tags, "upto_"+release)
 	}

@@ -14,7 +14,7 @@
 // A seed fixes the program and where it is disturbed, but not the order of goroutines. Repeat one that has
 // failed with -count:
 //
-//	go test ./actor/fleet/internal/testing/metamorphic -run Seeds/sqlite -from 17 -seeds 1 -count 20
+//	go test -tags extra ./actor/fleet/internal/testing/metamorphic -run Seeds/sqlite -from 17 -seeds 1 -count 20
 //
 // Add -log to see what the fleet logs. To cover more of the released API, give it a verb or an operation in
 // program_test.go, and carry that out in code_test.go or workflow_test.go.
@@ -30,7 +30,7 @@
 // to the order of goroutines: code waits at a mishap until all else has come to rest, and no process crashes.
 // It takes -from and -seeds too. After a change to the programs, compare a release with itself over some hundred seeds:
 //
-//	QUORATE_LONG=1 QUORATE_COMPARE=b878574..b878574 go test ./actor/fleet/internal/testing/metamorphic -run Compat -seeds 500
+//	QUORATE_LONG=1 QUORATE_COMPARE=b878574..b878574 go test -tags extra ./actor/fleet/internal/testing/metamorphic -run Compat -seeds 500
 //
 // That build has the tag "compared", and a file that imports an internal package excludes itself from it. The
 // exception is lenient_test.go, by which an upgrade meets runs that keep the rules of 0.12 on both sides.

@@ -1,3 +1,5 @@
+//go:build extra
+
 package metamorphic
 
 // This file gives loops of pages a heading: actions between Recall and the loop. A retry may repeat those.

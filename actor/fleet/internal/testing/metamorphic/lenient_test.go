@@ -1,4 +1,4 @@
-//go:build !always_lenient
+//go:build extra && !always_lenient
 
 package metamorphic
 

@@ -1,4 +1,4 @@
-//go:build !upto_d6ccc24e
+//go:build extra && !upto_d6ccc24e
 
 package metamorphic
 

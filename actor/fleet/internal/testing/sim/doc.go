@@ -2,9 +2,9 @@
 // sched and attempt of several processes, against models of the database, the leases and the handlers.
 // A seed decides the limits, the load, the faults and every delay, so it always gives the same trace.
 //
-//	go test ./actor/fleet/internal/testing/sim                         # fixed seeds
-//	make simulate SEEDS=100000                                 # or FOR=10m
-//	go test ./actor/fleet/internal/testing/sim -run Seeds -seed 17 -v  # the trace of one
+//	go test -tags extra ./actor/fleet/internal/testing/sim                         # fixed seeds
+//	make simulate SEEDS=100000                                                     # or FOR=10m
+//	go test -tags extra ./actor/fleet/internal/testing/sim -run Seeds -seed 17 -v  # the trace of one
 //
 // The processes have tiny limits, and run the real package permit too. The faults are lost responses, late numbers,
 // crashes, stalls, clock skew, rollbacks, old programs and operators' commands. Order, overlap, timers, backoff and

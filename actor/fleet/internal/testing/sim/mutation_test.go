@@ -1,3 +1,5 @@
+//go:build extra
+
 package sim
 
 import (
@@ -180,7 +182,7 @@ func plant(t *testing.T, faults []fault, args ...string) {
 			must(t, err)
 			must(t, os.WriteFile(overlay, replace, 0o600))
 			must(t, os.WriteFile(mutant, []byte(strings.Replace(string(source), f.right, f.wrong, 1)), 0o600))
-			cmd := exec.Command("go", append([]string{"test", "-vet=off", "-overlay", overlay}, args...)...)
+			cmd := exec.Command("go", append([]string{"test", "-tags", "extra", "-vet=off", "-overlay", overlay}, args...)...)
 			cmd.Env = append(os.Environ(), "TMPDIR="+dir, "QUORATE_LONG=1") // A plain run lacks the double of rqlite.
 			out, _ := cmd.CombinedOutput()
 			found := regexp.MustCompile(`(seed \d+|case ".*?"): [^;\n]*|FAIL: Test(Outage|Renamed|JSONOf)\w+`).Find(out)

@@ -1,3 +1,5 @@
+//go:build extra
+
 package workertest_test
 
 import (
@@ -89,7 +91,7 @@ var bubbleOfGoroutine = regexp.MustCompile(`synctest bubble \d+`)
 
 // docs/sizing.md quotes these costs. To print all of them except the memory, run:
 //
-//	go test ./actor/fleet/internal/worker/workertest -run CostOfAnIdleDefinition -v
+//	go test -tags extra ./actor/fleet/internal/worker/workertest -run CostOfAnIdleDefinition -v
 func TestCostOfAnIdleDefinition(t *testing.T) {
 	testkit.Slow(t)
 	harness.Untroubled(t, func(t *testing.T, eng engine.Engine) {

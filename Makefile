@@ -21,7 +21,7 @@ IN_NESTED = set -e; for module in $(NESTED); do ( \
 		export CGO_CFLAGS=-O0; race=; \
 	fi; $(1) ); done
 
-# The tests across packages, and those of bench and examples, have this build tag, so that a plain "go test ./..." does not build them.
+# A plain "go test ./..." does not build the tests with this tag. CONTRIBUTING.md lists their folders.
 EXTRA = -tags extra
 
 SHIPPED = ./actor/... ./batcher/... ./client/... ./store/...
@@ -47,7 +47,7 @@ OTHER_ENGINES = /^(postgres|rqlitetest)$$|//^(postgres|rqlitetest)$$
 help: ## Show this help
 	@printf '%s\n' 'For a first change (see CONTRIBUTING.md):' \
 		'  make demo                              See Quorate work' \
-		'  go test -run . ./batcher               Test the package that you changed' \
+		'  go test -tags extra -run . ./batcher   Test the package that you changed' \
 		'  go test ./internal/testing/structure   Check the docs, the layers and the style' \
 		'  make lint                              Run gofmt, vet and staticcheck' \
 		'  go test -tags extra ./...              Test all packages before you push' \
@@ -61,7 +61,7 @@ demo: ## Run orders through three processes, and kill one of them
 # PICTURES=docs writes the manual's pictures instead, with chromium.
 .PHONY: web-ui
 web-ui: ## Serve the web UI with sample data
-	cd actor/fleet/monitor && $(GO) test -count 1 -timeout 0 -v -run '^TestShowcase$$' $(if $(PICTURES),-pictures $(abspath $(PICTURES)),-serve)
+	cd actor/fleet/monitor && $(GO) test $(EXTRA) -count 1 -timeout 0 -v -run '^TestShowcase$$' $(if $(PICTURES),-pictures $(abspath $(PICTURES)),-serve)
 
 # It needs rqlited on PATH or in RQLITED.
 .PHONY: cluster
@@ -94,7 +94,7 @@ test-postgres: ## Run make test with a private PostgreSQL server
 .PHONY: test-slow
 test-slow: ## Test the library and the examples, including the slow tests
 	$(GO) test $(EXTRA) -timeout 30m -run . $(SLOWEST) $(SHIPPED) ./internal/... ./examples/... ./bench/faults
-	QUORATE_ALL=1 $(GO) test -run '^TestDatabasesOfReleases$$' ./actor/fleet/internal/ops/transfer
+	QUORATE_ALL=1 $(GO) test $(EXTRA) -run '^TestDatabasesOfReleases$$' ./actor/fleet/internal/ops/transfer
 
 .PHONY: test-all
 test-all: ## Run every test, including the long ones, at its small size
@@ -133,9 +133,10 @@ lint: ## Run gofmt, vet, staticcheck and quoratevet
 .PHONY: vet-platforms
 vet-platforms: ## Vet for macOS and Windows, and check types for 32-bit Linux
 	@dir=$$(mktemp -d); trap 'rm -rf "$$dir"' EXIT; set -ex; $(GO) build -o "$$dir" ./internal/testing/sourcevet; \
+	export GOFLAGS="$$($(GO) env GOFLAGS) -tags=extra"; \
 	CGO_ENABLED=0 GOOS=darwin GOARCH=arm64 "$$dir/sourcevet" $(SHIPPED); \
 	CGO_ENABLED=0 GOOS=windows GOARCH=amd64 "$$dir/sourcevet" $(SHIPPED); \
-	CGO_ENABLED=0 GOOS=linux GOARCH=386 GOFLAGS="$$($(GO) env GOFLAGS) -tags=extra" "$$dir/sourcevet" -types ./...
+	CGO_ENABLED=0 GOOS=linux GOARCH=386 "$$dir/sourcevet" -types ./...
 
 # It compares the API, the CLI and the behaviour of programs with the newest release, and upgrades the databases of all releases.
 # QUORATE_COMPARE=EARLIER..LATER chooses other commits.
@@ -143,7 +144,7 @@ vet-platforms: ## Vet for macOS and Windows, and check types for 32-bit Linux
 compat: ## Check compatibility with earlier releases
 	GO=$(GO) .ci/api
 	$(GO) test $(EXTRA) -run . ./internal/testing/compat ./examples/order
-	$(GO) test -run '^TestCompat' ./internal/sql/schemafiles ./actor/fleet/cli
+	$(GO) test $(EXTRA) -run '^TestCompat' ./internal/sql/schemafiles ./actor/fleet/cli
 	QUORATE_LONG=1 $(GO) test $(EXTRA) -count 1 -timeout 20m -run '^TestCompat(Behaviour|Newest)' ./actor/fleet/internal/testing/metamorphic ./internal/testing/compat
 
 # It needs RQLITED, QUORATE_POSTGRES_URL and pg_dump.

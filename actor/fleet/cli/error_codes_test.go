@@ -1,3 +1,5 @@
+//go:build extra
+
 package cli
 
 import (

@@ -9,8 +9,14 @@ import (
 
 // taggedFolders hold the tests that a plain "go test ./..." leaves out.
 var taggedFolders = []string{
+	"actor/fleet/cli/",
+	"actor/fleet/internal/admin/",
+	"actor/fleet/internal/erasure/",
+	"actor/fleet/internal/ops/",
+	"actor/fleet/internal/tables/",
 	"actor/fleet/internal/testing/",
 	"actor/fleet/internal/worker/workertest/",
+	"actor/fleet/monitor/",
 	"bench/",
 	"examples/",
 	"internal/testing/compat/",
@@ -23,6 +29,9 @@ func TestExtraTestsHaveTheirBuildTag(t *testing.T) {
 	for name, source := range files {
 		holdsFile := func(folder string) bool { return strings.HasPrefix(name, folder) }
 		if !slices.ContainsFunc(taggedFolders, holdsFile) || isInNestedModule(files, name) {
+			continue
+		}
+		if name == "actor/fleet/cli/example_test.go" { // With the tag, the package's documentation would lack the example.
 			continue
 		}
 		checked++

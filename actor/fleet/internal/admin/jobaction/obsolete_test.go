@@ -1,3 +1,5 @@
+//go:build extra
+
 package jobaction_test
 
 import (

@@ -1,3 +1,5 @@
+//go:build extra
+
 package joblist_test
 
 import (

@@ -19,7 +19,7 @@ import (
 // reviewed as SQL. A text that only a race brings about must also be sent for certain: see scenes_rare.go.
 
 const (
-	pinCommand = "go test ./actor/fleet/cli -run TestBounds -update"
+	pinCommand = "go test -tags extra ./actor/fleet/cli -run TestBounds -update"
 
 	pinHead = "-- Quorate's statements on %s: first the schema, then the others by name. A list of rows or parameters is shown with one.\n" +
 		"-- Do not edit. `" + pinCommand + "` writes this file."

@@ -1,5 +1,5 @@
 -- Quorate's statements on sqlite and rqlite: first the schema, then the others by name. A list of rows or parameters is shown with one.
--- Do not edit. `go test ./actor/fleet/cli -run TestBounds -update` writes this file.
+-- Do not edit. `go test -tags extra ./actor/fleet/cli -run TestBounds -update` writes this file.
 
 -- schema
 CREATE INDEX IF NOT EXISTS quorate_cache_tags_key ON quorate_cache_tags (space, key);

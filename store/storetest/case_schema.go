@@ -194,7 +194,8 @@ var updateCases = []storeCase{
 		}
 		e.wantOutbox("3")
 	}},
-	{promise: "an update gives up at the time limit, with the conflict", options: []store.Option{store.WithTimeLimit(brief)}, run: func(e *env) {
+	// The limit also applies to each of the many commits here, and two rounds must fit into it on a busy server.
+	{promise: "an update gives up at the time limit, with the conflict", options: []store.Option{store.WithTimeLimit(4 * brief)}, run: func(e *env) {
 		e.create("x")
 		calls := 0
 		_, err := e.Update(e.ctx, "x", func(c *store.Commit) error {

@@ -42,5 +42,6 @@ func TestCoordinationRqlited(t *testing.T) {
 func TestCoordinationPostgres(t *testing.T) {
 	t.Parallel()
 	postgrestest.Require(t)
-	storetest.RunCoordination(t, storetest.Harness{Open: onPostgres})
+	// By default, leases on PostgreSQL use the server's clock.
+	storetest.RunCoordination(t, withLongVariant("no_shared_clock", onPostgres))
 }

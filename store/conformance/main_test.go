@@ -11,6 +11,7 @@ import (
 	"go.uber.org/goleak"
 
 	"github.com/quorate/quorate/internal/testing/testkit"
+	"github.com/quorate/quorate/store/storetest"
 )
 
 func TestMain(m *testing.M) {
@@ -21,6 +22,16 @@ func TestMain(m *testing.M) {
 		}
 	}
 	goleak.VerifyTestMain(m)
+}
+
+// withLongVariant returns a harness in which the cases of one variant of a suite are long tests.
+func withLongVariant(variant string, open func(testing.TB) storetest.Database) storetest.Harness {
+	return storetest.Harness{Open: func(t testing.TB) storetest.Database {
+		if strings.Contains(t.Name(), "/"+variant+"/") {
+			testkit.LongOnly(t)
+		}
+		return open(t)
+	}}
 }
 
 // synchronousAtFullSize halves a suite that reaches an engine by a second route. The asynchronous store is built

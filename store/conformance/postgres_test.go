@@ -49,7 +49,7 @@ func onPostgres(t testing.TB) storetest.Database {
 func TestPostgres(t *testing.T) {
 	t.Parallel()
 	postgrestest.Require(t)
-	storetest.Run(t, storetest.Harness{Open: onPostgres})
+	storetest.Run(t, withLongVariant("sync", onPostgres))
 }
 
 func BenchmarkPostgres(b *testing.B) {

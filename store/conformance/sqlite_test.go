@@ -2,7 +2,6 @@ package conformance
 
 import (
 	"path/filepath"
-	"strings"
 	"testing"
 
 	"github.com/quorate/quorate/internal/testing/testkit"
@@ -44,13 +43,8 @@ func TestSQLiteMemory(t *testing.T) {
 
 func TestSQLiteFile(t *testing.T) {
 	t.Parallel()
-	storetest.Run(t, storetest.Harness{Open: func(t testing.TB) storetest.Database {
-		// The asynchronous store is built on the synchronous one, so its half of the cases tries both.
-		if strings.Contains(t.Name(), "/sync/") {
-			testkit.LongOnly(t)
-		}
-		return inFile(t)
-	}})
+	// The asynchronous store is built on the synchronous one, so its half of the cases tries both.
+	storetest.Run(t, withLongVariant("sync", inFile))
 }
 
 func BenchmarkSQLite(b *testing.B) { storetest.Benchmark(b, storetest.Harness{Open: inFile}) }

@@ -45,7 +45,8 @@ func TestWorkspaceRqlited(t *testing.T) { storetest.RunWorkspace(t, rqlitedHarne
 func TestWorkspacePostgres(t *testing.T) {
 	t.Parallel()
 	postgrestest.Require(t)
-	storetest.RunWorkspace(t, storetest.Harness{Open: onPostgres})
+	// By default, transactions on PostgreSQL are interactive.
+	storetest.RunWorkspace(t, withLongVariant("optimistic", onPostgres))
 }
 
 // TestWorkspaceWhenPostgresEndsSessions has the server end all sessions of the

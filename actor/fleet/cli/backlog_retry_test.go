@@ -21,7 +21,7 @@ import (
 
 // A new worker finds the wake event of a retry before its scan of the backlog has reached the event in backoff.
 func TestEachRetryRunsAfterARestartWithABacklog(t *testing.T) {
-	testkit.Slow(t)
+	testkit.LongOnly(t)
 	for _, hasIndex := range []bool{true, false} {
 		t.Run(fmt.Sprint("index=", hasIndex), func(t *testing.T) {
 			harness.Untroubled(t, func(t *testing.T, eng engine.Engine) { retryBehindBacklog(t, eng, hasIndex) })

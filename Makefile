@@ -30,8 +30,9 @@ SHIPPED = ./actor/... ./batcher/... ./client/... ./store/...
 SLOWEST = ./store/conformance
 
 # The runs under chaos last a fixed time, and fail if too little has happened in it. TestCost would count the requests
-# that a busy server makes it repeat. So they get the machine to themselves.
-ALONE = ^Test(LongerRuns|WeatherThroughARelay|Cost)$$
+# that a busy server makes it repeat. The test of large loads forbids an election, which nodes also hold when they get
+# too little CPU. So they get the machine to themselves.
+ALONE = ^Test(LongerRuns|WeatherThroughARelay|Cost|ManyLargeLoadsOnARealCluster)$$
 
 # The race detector triples what a test costs. So test-race takes the fleet, the store and the engines, and
 # test-race-tools what operators use on them. Both leave out the CLI, and the suites that repeat their tests with
@@ -99,7 +100,7 @@ test-slow: ## Test the library and the examples, including the slow tests
 .PHONY: test-all
 test-all: ## Run every test, including the long ones, at its small size
 	QUORATE_ALL=1 $(GO) test $(EXTRA) -timeout 60m -skip '$(ALONE)' $(SLOWEST) ./...
-	QUORATE_ALL=1 $(GO) test $(EXTRA) -p 1 -run '$(ALONE)' ./bench/chaosfleet ./bench/cost
+	QUORATE_ALL=1 $(GO) test $(EXTRA) -p 1 -run '$(ALONE)' ./bench/chaosfleet ./bench/cost ./store/conformance
 
 .PHONY: test-long
 test-long: ## Run every test at its full size

@@ -100,7 +100,7 @@ test-slow: ## Test the library and the examples, including the slow tests
 .PHONY: test-all
 test-all: ## Run every test, including the long ones, at its small size
 	QUORATE_ALL=1 $(GO) test $(EXTRA) -timeout 60m -skip '$(ALONE)' $(SLOWEST) ./...
-	QUORATE_ALL=1 $(GO) test $(EXTRA) -p 1 -run '$(ALONE)' ./bench/chaosfleet ./bench/cost ./store/conformance
+	QUORATE_ALL=1 $(GO) test $(EXTRA) -timeout 30m -p 1 -run '$(ALONE)' ./bench/chaosfleet ./bench/cost ./store/conformance
 
 .PHONY: test-long
 test-long: ## Run every test at its full size

@@ -2,8 +2,6 @@ package actor
 
 import (
 	"context"
-	"errors"
-	"iter"
 	"reflect"
 	"time"
 
@@ -63,14 +61,6 @@ type Record[T any] struct {
 	loaded *store.Execution // nil for a new record; never modified, so copies of a Record can share it
 }
 
-// RecordPage is one page of the records that [Records.List] returns.
-type RecordPage[T any] struct {
-	// Items are in the order that [store.ListQuery] describes.
-	Items []Record[T]
-	// Next is the Cursor for the next page, or empty if this page is the last.
-	Next string
-}
-
 // RecordsOf returns the records of a definition, such as "order", as values of type T. It is cheap and sends no
 // request. To fail with [store.ErrOverloaded] instead of waiting for room in a queue, pass s.Try().
 //
@@ -121,107 +111,6 @@ func (r *Records[T]) Save(ctx context.Context, record Record[T]) *CommitFuture {
 // of Save that depend only on the record.
 func (r *Records[T]) NewCommit(record Record[T]) (*store.Commit, error) {
 	return r.set.newCommit(record.ref(), &record.Value)
-}
-
-// Update loads a record, lets fn modify its value, and commits the result. The future resolves to the value that this
-// call's fn left, even if later updates share its commit. If fn returns [store.ErrSkip], nothing is changed, and the
-// future resolves to the value that fn was given. Either value is a copy, decoded from its stored form.
-//
-// The rules and errors of [Store.Update] apply, and so do the errors of [Records.Load]. In particular, fn may run
-// several times, and must return quickly. It can use the commit to add labels, timers and events, or to set the
-// execution's status. It must not change the execution's Context, which is replaced by the value.
-func (r *Records[T]) Update(ctx context.Context, id string, fn func(*T, *store.Commit) error) *Future[T] {
-	return r.update(ctx, id, false /* creates */, fn)
-}
-
-// Upsert is like [Records.Update], but creates the record if it does not exist. In that case fn starts from the zero
-// value of T, and only then is c.Execution.Version 0. If several callers in any processes try to create the record, one
-// succeeds, and the functions of the others run on its value.
-//
-// If the id belongs to another definition, Upsert changes nothing and fails with [store.ErrNotFound].
-func (r *Records[T]) Upsert(ctx context.Context, id string, fn func(*T, *store.Commit) error) *Future[T] {
-	return r.update(ctx, id, true /* creates */, fn)
-}
-
-func (r *Records[T]) update(ctx context.Context, id string, creates bool, fn func(*T, *store.Commit) error) *Future[T] {
-	var result *T // from the latest call of fn, which is the one whose commit resolves the update
-	change := func(c *store.Commit) error {
-		value := new(T)
-		result = new(T)
-		return r.set.change(id, c, value, result, func() error { return fn(value, c) })
-	}
-	if fn == nil {
-		change = nil // The update is then refused, as by Store.Update.
-	}
-	return convertFuture(r.set.update(ctx, id, creates, change), func(store.Committed) (T, error) { return *result, nil })
-}
-
-// Remove deletes a record and its data, as [store.Store.Delete] does, whatever the record's version. If several callers
-// remove a record, one succeeds, and the others get [store.ErrNotFound]. In other respects, the rules and errors of
-// [Records.Update] apply.
-func (r *Records[T]) Remove(ctx context.Context, id string) *DoneFuture {
-	return r.set.remove(ctx, id)
-}
-
-// Delete removes a loaded record and its data, as [store.Store.Delete] does. It checks the version like [Records.Save],
-// and fails with [store.ErrInvalid] if the record was not loaded. If several callers delete a record, one succeeds, and
-// the others get [store.ErrNotFound].
-//
-// Delete blocks until it has a result, but concurrent calls share their requests. It treats ctx as [Store.Commit] and
-// [Future.Await] do, so an accepted deletion continues after ctx has ended, and [Store.Close] waits for it. Delete does
-// not wait for the record's other pending writes, so await those first.
-func (r *Records[T]) Delete(ctx context.Context, record Record[T]) error {
-	return r.set.delete(ctx, record.ref())
-}
-
-// List returns a future for one page of the records that q selects. Leave q.DefinitionID empty. List is queued and
-// batched like [Store.List], and returns the same errors.
-//
-// A page usually takes one request. Large records are loaded by a second one, as are all records if q.Limit is above
-// 1,000 or q.Consistency is set, which applies only to finding them. A record that changes in between is returned in its
-// new state, if that has the keys, labels and status that q selects. Otherwise it is left out, like one that is deleted or
-// has expired, so a page can be short although it is not the last.
-//
-// If some records cannot be decoded, List returns the page without them, together with an error that wraps a
-// [*store.InvalidDataError] for each.
-func (r *Records[T]) List(ctx context.Context, q store.ListQuery) *Future[RecordPage[T]] {
-	return convertFuture(r.set.list(ctx, q), func(loaded loadedPage) (RecordPage[T], error) {
-		page := RecordPage[T]{Items: make([]Record[T], 0, len(loaded.items)), Next: loaded.next}
-		var errs []error
-		for _, item := range loaded.items {
-			if record, err := r.listedRecord(item); err != nil {
-				errs = append(errs, err)
-			} else {
-				page.Items = append(page.Items, record)
-			}
-		}
-		return page, errors.Join(errs...)
-	})
-}
-
-// All iterates over all records that q selects, starting at q.Cursor. It reads them like [Records.List], in pages of
-// q.Limit records, and reads a page only when the loop reaches it.
-//
-// The loop may edit records, and visits each once. With q.NewestFirst, a record that changes before its visit may come
-// last. An order by time remembers about a million ids. Beyond that, All fails with [store.ErrInvalid] if it meets a
-// changed record that it may have visited.
-//
-// For a record that cannot be decoded, All yields the error with a Record that has only its ID, and continues. If a
-// page cannot be read, All yields the error with a zero Record, and ends.
-func (r *Records[T]) All(ctx context.Context, q store.ListQuery) iter.Seq2[Record[T], error] {
-	return func(yield func(Record[T], error) bool) {
-		r.set.walk(ctx, q, func(item loadedItem) bool { return yield(r.listedRecord(item)) })
-	}
-}
-
-// listedRecord decodes an item of a page. With an error, it returns a record that has only its ID.
-func (r *Records[T]) listedRecord(item loadedItem) (Record[T], error) {
-	if item.err != nil {
-		return Record[T]{ID: item.id}, item.err
-	}
-	record, err := r.recordOf(item.execution)
-	record.ID = item.id
-	return record, err
 }
 
 func (r *Record[T]) ref() recordRef {

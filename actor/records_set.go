@@ -2,7 +2,6 @@ package actor
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"reflect"
 	"time"
@@ -112,59 +111,4 @@ func (rs *recordSet) checkLoaded(ref recordRef) error {
 		return fmt.Errorf("%w when the record was loaded", conflict)
 	}
 	return nil
-}
-
-func (rs *recordSet) update(ctx context.Context, id string, creates bool, fn func(*store.Commit) error) *UpdateFuture {
-	return rs.s.submitUpdate(ctx, "update", changeOf(id, creates, fn), []string{id}, rs.checkDefinition())
-}
-
-func (rs *recordSet) remove(ctx context.Context, id string) *DoneFuture {
-	remove := func(tx *Tx) error { return rs.removeIn(tx, id) }
-	return withoutResult(rs.s.submitUpdate(ctx, "remove", remove, []string{id}, rs.checkDefinition()))
-}
-
-// change is the function of a typed update. It decodes the commit's execution into value, calls modify, and stores
-// value in the execution. It also sets result to what the update resolves to. Both value and result start as zero.
-// result may be nil.
-//
-// The result is decoded now, because an error after the commit would report an applied update as failed.
-func (rs *recordSet) change(id string, c *store.Commit, value, result any, modify func() error) error {
-	exists := c.Execution != nil
-	if !exists {
-		c.Execution = rs.newExecution(id)
-	} else if err := rs.decode("update", c.Execution, value); err != nil {
-		return err
-	}
-	given := *c.Execution
-	switch err := modify(); {
-	case errors.Is(err, store.ErrSkip) && exists && result != nil:
-		// The function may have changed value before it skipped.
-		if err := rs.codec.decode("update", &given, result); err != nil {
-			return err
-		}
-		return store.ErrSkip
-	case err != nil:
-		return err
-	case c.Execution == nil:
-		return &store.InvalidError{Field: "Execution", Reason: "is nil"}
-	case c.Execution.Context != given.Context:
-		return &store.InvalidError{Field: "Execution.Context", Reason: "must not be changed in a typed update; change the value instead"}
-	}
-	hidden.Of(c).FirstVersion = plan.FirstVersion()
-	if err := rs.codec.encode("update", c.Execution, value); err != nil || result == nil {
-		return err
-	}
-	return rs.codec.decode("update", c.Execution, result)
-}
-
-func (rs *recordSet) delete(ctx context.Context, ref recordRef) error {
-	if err := rs.checkLoaded(ref); err != nil {
-		return err
-	}
-	// Only the deletion can tell whether the record was refreshed meanwhile.
-	hasExpired := rs.hasExpired(ref.loaded)
-	if err := rs.s.delete(ctx, ref.loaded); err != nil || !hasExpired {
-		return err
-	}
-	return &store.NotFoundError{ID: ref.id}
 }

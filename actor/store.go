@@ -28,7 +28,7 @@ type core struct {
 	deletes   *writeQueue[*store.Write]
 	loads     readQueueAPI[*store.Read]
 	sets      readQueueAPI[*readSet]
-	tentative readQueueAPI[*readSet] // nil unless the database is replicated: see update_tentative.go
+	tentative readQueueAPI[*readSet] // nil unless the database is replicated: see transact_tentative.go
 	scans     readQueueAPI[*scan]
 	updates   *updater
 	watchers  watchers

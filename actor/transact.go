@@ -68,7 +68,7 @@ func tooManyIDs() error {
 // returns, and is not safe for concurrent use.
 type Tx struct {
 	owner *owner // nil once the run has ended
-	u     *update
+	u     *transaction
 
 	views   []*view  // the records that it has read
 	changes []change // in the order in which they were made
@@ -77,7 +77,7 @@ type Tx struct {
 	skippedFires []store.Timer
 
 	now           time.Time // by the database's clock; zero until the run meets an expiry
-	hasMetExpired bool      // the run is discarded: see expiry.go
+	hasMetExpired bool      // the run is discarded: see records_expiry.go
 
 	absentKeys  []keys.Key // those that it has found without a holder
 	missingKeys []keys.Key // those that it has asked for, and that are not loaded
@@ -90,7 +90,7 @@ type Tx struct {
 	changesRoom [1]change
 }
 
-func newTx(o *owner, u *update) *Tx {
+func newTx(o *owner, u *transaction) *Tx {
 	tx := &o.reusedTx
 	if u.name == transactOp { // Its function might keep the Tx, which must then stay invalid.
 		tx = new(Tx)

@@ -2,7 +2,7 @@
 //
 // A failed commit leaves nothing in the database, so the winner cannot tell that it is starving a rival. The rival's
 // [Requester] therefore stores a request, and a store that keeps an execution busy polls for requests. The file
-// update_turns.go in package actor explains how that store then pauses.
+// transact_turns.go in package actor explains how that store then pauses.
 //
 // Each requester has at most one row in quorate_replies, which lists all executions on which it is starving. It deletes
 // the row when that list is empty. The row of a process that has crashed expires, and is deleted by a later request or

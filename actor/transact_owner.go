@@ -19,7 +19,7 @@ import (
 // the executions that were only read. It raises a version by the number of its changes, so that no two states have the
 // same version. The next group builds on that write without another load.
 //
-// update_order.go explains which owner gets an update, and update_turns.go how other processes get their turn.
+// transact_order.go explains which owner gets an update, and transact_turns.go how other processes get their turn.
 //
 // A function that changes nothing may have seen a state that is older than its call. Its result counts only if the state
 // was read after that call, or if the group's commit succeeds, which proves that the state was current.
@@ -34,7 +34,7 @@ type owner struct {
 	isOpen               bool
 	waitsFor, successors map[*owner]struct{}
 	clock                updateClock
-	queue                []*update
+	queue                []*transaction
 	admitted             int       // how many updates have been admitted, which is also the number of the last one
 	pauseEnds            time.Time // when the latest pause for rivals ends
 	pauseTimer           *time.Timer
@@ -44,12 +44,12 @@ type owner struct {
 	asOf       int                 // the number of the last update admitted before all records were known to be current
 	isRecorded map[event]bool      // what checkEvents has found out about these records
 	group      *group
-	calling    *update // the update whose function is running
+	calling    *transaction // the update whose function is running
 	reusedTx   Tx
 
 	hasLoadedBefore bool
 	loadTook        time.Duration
-	isTentative     bool // nothing has shown that records were ever current: see update_tentative.go
+	isTentative     bool // nothing has shown that records were ever current: see transact_tentative.go
 
 	// groupLimit halves when a group fails for which some of its updates are not to blame, and doubles after a success.
 	groupLimit int
@@ -98,7 +98,7 @@ func (o *owner) run() {
 	}
 }
 
-func (o *owner) hasLoaded(u *update) bool {
+func (o *owner) hasLoaded(u *transaction) bool {
 	return o.records != nil && !slices.ContainsFunc(u.ids, func(id string) bool { return o.records[id] == nil }) && !slices.ContainsFunc(u.keys, o.lacksKey)
 }
 

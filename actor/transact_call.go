@@ -58,7 +58,7 @@ func changeOf(id string, creates bool, fn func(*store.Commit) error) func(*Tx) e
 // submitUpdate queues a transaction, or fails it with invalid if that is not nil. The future resolves to the result of the
 // transaction's first change. The update takes over ids, which must all differ.
 func (s *Store) submitUpdate(ctx context.Context, name string, fn func(*Tx) error, ids []string, invalid error) *UpdateFuture {
-	u := &update{updater: s.updates, name: name, fn: fn, ids: ids, ctx: ctx, lifetime: overload.LifetimeOf(ctx)}
+	u := &transaction{updater: s.updates, name: name, fn: fn, ids: ids, ctx: ctx, lifetime: overload.LifetimeOf(ctx)}
 	u.op = u
 	if len(ids) > 0 {
 		u.firstID = ids[0]
@@ -72,8 +72,8 @@ func (s *Store) submitUpdate(ctx context.Context, name string, fn func(*Tx) erro
 	return &u.UpdateFuture
 }
 
-// update is one call of Transact, Update, Upsert or Remove.
-type update struct {
+// transaction is one call of Transact, Update, Upsert or Remove.
+type transaction struct {
 	UpdateFuture
 	updater  *updater
 	name     string // of the operation, for errors
@@ -81,7 +81,7 @@ type update struct {
 	fn       func(*Tx) error
 	ctx      context.Context   // After the call has returned, only the failure callback gets it.
 	lifetime overload.Lifetime // of ctx
-	timer    *time.Timer       // for the time limit: see update_limit.go
+	timer    *time.Timer       // for the time limit: see transact_limit.go
 
 	// These are written only while the update is not queued.
 	ids      []string   // the executions to load before fn runs
@@ -98,7 +98,7 @@ type update struct {
 }
 
 // dequeue takes u off the queue, and reports whether it was queued. If so, the caller must finish it.
-func (u *update) dequeue() bool {
+func (u *transaction) dequeue() bool {
 	u.updater.mu.Lock()
 	defer u.updater.mu.Unlock()
 	was := u.queued
@@ -106,7 +106,7 @@ func (u *update) dequeue() bool {
 	return was
 }
 
-func (u *update) cancel() bool {
+func (u *transaction) cancel() bool {
 	if !u.dequeue() {
 		return false
 	}
@@ -115,7 +115,7 @@ func (u *update) cancel() bool {
 }
 
 // timeoutError returns the error for an update that has reached its time limit. The update must not be queued.
-func (u *update) timeoutError() error {
+func (u *transaction) timeoutError() error {
 	if u.conflict != nil {
 		return notApplied(u.name, fmt.Errorf("%w: %w", errUpdateOverdue, u.conflict))
 	}
@@ -123,12 +123,12 @@ func (u *update) timeoutError() error {
 }
 
 // pendingError returns the error for a caller that stops waiting. The update continues, so its outcome is unknown.
-func (u *update) pendingError(why error) error {
+func (u *transaction) pendingError(why error) error {
 	return &engine.Error{Op: u.name, Outcome: engine.Unknown, Err: u.updater.core.commits.trouble.explain(why)}
 }
 
 // finish resolves an admitted update and frees its place in the queue. It must be called exactly once.
-func (u *update) finish(done store.Committed, err error) {
+func (u *transaction) finish(done store.Committed, err error) {
 	u.timer.Stop()
 	if err != nil {
 		u.fail(err)
@@ -139,7 +139,7 @@ func (u *update) finish(done store.Committed, err error) {
 	u.updater.unfinished.Done()
 }
 
-func (u *update) fail(err error) {
+func (u *transaction) fail(err error) {
 	if u.name == fireOp && isTimerGone(err) { // Processes race for timers, so a loss is no failure.
 		u.resolve(store.Committed{}, err, nil)
 		return

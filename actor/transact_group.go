@@ -30,7 +30,7 @@ type group struct {
 	// events holds each ProcessedEvent that a function has set. It is true if the group records that event.
 	events map[event]bool
 
-	blocked *update // the queued update that has met an expired record, and so has ended the group
+	blocked *transaction // the queued update that has met an expired record, and so has ended the group
 
 	hasRefusedEvent bool // an event's function has failed, so the commit will not show whether it is a repeat
 	consumes        bool // a change handles a timer or an inbox event, and fails if that is gone
@@ -53,7 +53,7 @@ type event struct{ id, name string }
 
 // updateResult is the result of calling one update's function.
 type updateResult struct {
-	u           *update
+	u           *transaction
 	err         error // set if the update skipped or failed, and so changes nothing
 	hasChanges  bool
 	firstChange int           // an index in the group's changes
@@ -72,7 +72,7 @@ func (o *owner) buildGroup() {
 			return
 		}
 		if !o.hasLoaded(u) {
-			o.requeue([]*update{u})
+			o.requeue([]*transaction{u})
 			return
 		}
 		tx := newTx(o, u)
@@ -83,10 +83,10 @@ func (o *owner) buildGroup() {
 			o.updater.readmit(u, tx.nextIDs())
 		case tx.hasMetExpired:
 			g.blocked = u
-			o.requeue([]*update{u})
+			o.requeue([]*transaction{u})
 			return
 		case err == nil && !g.admits(tx):
-			o.requeue([]*update{u})
+			o.requeue([]*transaction{u})
 			return
 		default:
 			g.add(tx, err)

@@ -14,14 +14,14 @@ import "slices"
 // execution keeps its owner and its state from one commit to the next, and nobody waits for an owner that never retires.
 
 // enqueue gives u to its owner. It is called with updater.mu held, as are all functions in this file.
-func (up *updater) enqueue(u *update) {
+func (up *updater) enqueue(u *transaction) {
 	o := up.ownerFor(u.ids)
 	u.queued = true
 	o.push(u)
 	o.running().shortenPauseFor(u)
 }
 
-func (o *owner) push(u *update) {
+func (o *owner) push(u *transaction) {
 	o.admitted++
 	u.owner, u.number = o, o.admitted
 	o.queue = append(o.queue, u)

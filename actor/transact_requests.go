@@ -193,7 +193,7 @@ func (o *owner) send(g *group) ([]store.Committed, error) {
 }
 
 // deleteTimers removes the timers that the function of u has handled without a change.
-func (o *owner) deleteTimers(u *update, timers []store.Timer) error {
+func (o *owner) deleteTimers(u *transaction, timers []store.Timer) error {
 	c := o.updater.core
 	for _, t := range timers {
 		w, err := c.st.PrepareDeleteTimer(t)

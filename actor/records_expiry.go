@@ -35,7 +35,7 @@ func (tx *Tx) hasExpired(e *store.Execution) (bool, error) {
 
 // deleteExpired deletes the expired records among those that are loaded, for the queued update u. It fails u if one of
 // its records stays.
-func (o *owner) deleteExpired(u *update) {
+func (o *owner) deleteExpired(u *transaction) {
 	c, st := o.updater.core, hidden.Of(o.updater.core.st)
 	deletions := make(map[string]*DoneFuture)
 	for id, r := range o.records {

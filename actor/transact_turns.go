@@ -185,7 +185,7 @@ func (o *owner) pauseForRivals() {
 
 // shortenPauseFor keeps a pause from taking more than half of the time that u's caller has left. It is called with
 // updater.mu held.
-func (o *owner) shortenPauseFor(u *update) {
+func (o *owner) shortenPauseFor(u *transaction) {
 	deadline := u.lifetime.Caller().Deadline
 	if deadline.IsZero() {
 		return

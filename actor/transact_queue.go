@@ -46,7 +46,7 @@ func newUpdater(c *core, o *options) *updater {
 }
 
 // admit queues u, after waiting for room.
-func (up *updater) admit(u *update, try bool) error {
+func (up *updater) admit(u *transaction, try bool) error {
 	for _, id := range u.ids {
 		if _, err := up.core.st.PrepareLoad(id); err != nil {
 			return err
@@ -103,7 +103,7 @@ func (up *updater) drain(ctx context.Context) (unsent int) {
 		return 0
 	case <-ctx.Done():
 	}
-	var abandoned []*update
+	var abandoned []*transaction
 	up.mu.Lock()
 	for o := range up.all {
 		for _, u := range o.queue {
@@ -128,7 +128,7 @@ func (up *updater) finishClose(ctx context.Context) {
 }
 
 // continueOrRetire returns the oldest queued update. If there is none, it retires the owner, whose goroutine must end.
-func (o *owner) continueOrRetire() *update {
+func (o *owner) continueOrRetire() *transaction {
 	o.updater.mu.Lock()
 	defer o.updater.mu.Unlock()
 	for len(o.queue) > 0 {
@@ -160,7 +160,7 @@ func (o *owner) nextIDs() (ids []string, upTo int) {
 }
 
 // next takes the oldest queued update whose number is at most upTo. It returns nil if there is none.
-func (o *owner) next(upTo int) *update {
+func (o *owner) next(upTo int) *transaction {
 	o.updater.mu.Lock()
 	defer o.updater.mu.Unlock()
 	for len(o.queue) > 0 && o.queue[0].number <= upTo {
@@ -183,7 +183,7 @@ func (o *owner) lastAdmitted() int {
 
 // retryGroup puts the updates of the group back at the head of the queue. conflict is nil if the retry has another cause.
 func (o *owner) retryGroup(conflict error) {
-	var retries []*update
+	var retries []*transaction
 	for _, r := range o.group.results {
 		if r.u.mayRunAgain(conflict) {
 			retries = append(retries, r.u)
@@ -194,7 +194,7 @@ func (o *owner) retryGroup(conflict error) {
 
 // mayRunAgain reports whether an update that has run may be queued again. It fails the update instead if its time limit
 // has passed, or if Close has given up.
-func (u *update) mayRunAgain(conflict error) bool {
+func (u *transaction) mayRunAgain(conflict error) bool {
 	if u.updater.ctx.Err() != nil {
 		u.finish(store.Committed{}, notApplied(u.name, batcher.ErrClosed))
 		return false
@@ -213,7 +213,7 @@ func (u *update) mayRunAgain(conflict error) bool {
 }
 
 // readmit queues an update again, behind the other updates of the executions that it now needs.
-func (up *updater) readmit(u *update, ids []string) {
+func (up *updater) readmit(u *transaction, ids []string) {
 	if !u.mayRunAgain(u.conflict) {
 		return
 	}
@@ -225,7 +225,7 @@ func (up *updater) readmit(u *update, ids []string) {
 }
 
 // requeue puts updates at the head of the queue.
-func (o *owner) requeue(retries []*update) {
+func (o *owner) requeue(retries []*transaction) {
 	o.updater.mu.Lock()
 	defer o.updater.mu.Unlock()
 	for _, u := range retries {

@@ -61,7 +61,7 @@ func (o *owner) endRequest(isProgress bool) {
 }
 
 // limitBegan returns the start of an update's time limit, apart from conflicts. It is called with updater.mu held.
-func (u *update) limitBegan() time.Time {
+func (u *transaction) limitBegan() time.Time {
 	if u.updater.db.isStrict || !u.lifetime.Caller().Waits {
 		return u.admitted
 	}
@@ -81,7 +81,7 @@ func (o *owner) running() *owner {
 
 // keepIfInTime reports whether u has time left, and if so sets its timer. It is called with
 // updater.mu held.
-func (u *update) keepIfInTime() bool {
+func (u *transaction) keepIfInTime() bool {
 	began := u.limitBegan()
 	if u.conflict != nil && u.firstConflict.Before(began) {
 		began = u.firstConflict
@@ -98,7 +98,7 @@ func (u *update) keepIfInTime() bool {
 func (up *updater) grace() time.Duration { return min(up.db.limit/10, 250*time.Millisecond) }
 
 // expire is called by u's timer. It fails u if u is queued and has no time left.
-func (u *update) expire() {
+func (u *transaction) expire() {
 	u.updater.mu.Lock()
 	hasExpired := u.queued && !u.keepIfInTime()
 	if hasExpired {

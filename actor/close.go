@@ -41,6 +41,8 @@ func (s *Store) errIfClosing(op string) error {
 // to 10 s. When Close stops waiting, unsent operations fail with [store.ErrClosed], requests in flight are
 // interrupted, and Close returns a [*CloseError].
 //
+// If the store has set an expiry or watched records, and its first sweep has not finished, Close spends up to a second on it.
+//
 // Close also closes the database if [Open] opened it. A synchronous store that was passed to [New] stays
 // open.
 func (s *Store) Close(ctx context.Context) error {
@@ -61,6 +63,7 @@ func (s *Store) Close(ctx context.Context) error {
 	wg.Wait()
 	s.updates.finishClose(ctx)
 	<-s.mailboxDone
+	s.updates.sweeper.doShare(ctx)
 	s.isClosed.Store(true)
 	err := closeError(ctx, unsent, errs...)
 	s.commits.failures.flush(err)

@@ -72,7 +72,7 @@ func p99Millis(times []time.Duration) float64 {
 func sweepBesideCalls(t testing.TB, eng engine.Engine, n, rounds int, period time.Duration) (without, during latencies, perSecond float64) {
 	s := newUnsweptStore(t, eng)
 	defer mustClose(t, s)
-	saveSessions(t, s, n, time.Now().Add(-time.Hour))
+	saveSessions(t, s, n, time.Now())
 	var took time.Duration
 	for isSwept := false; !isSwept && rounds > 0; rounds-- {
 		without.add(timeCalls(t, s, func() { pass(period) }))

@@ -41,6 +41,7 @@ func aheadBy(eng engine.Engine, lead time.Duration) *wire.Wire {
 func newUnsweptStore(t testing.TB, eng engine.Engine) *Store {
 	s := newStore(t, eng)
 	s.updates.sweeper.close()
+	s.updates.sweeper.hasSwept.Store(true)
 	return s
 }
 
@@ -298,7 +299,7 @@ func (c *expiryCase) theSweepDeletesOnlyWhatHasExpired() {
 	ctx, expired, live := c.Context(), c.createUntil("expired", -time.Hour), c.createUntil("live", time.Hour)
 	// More than a page of labels that a foreign deletion has left must not hide the records behind them.
 	var orphans []engine.Statement
-	for _, id := range ids(c.id("orphan"), 130) {
+	for _, id := range ids(c.id("orphan"), 520) {
 		orphans = append(orphans, testkit.Statement(`INSERT INTO quorate_labels(execution_id,name,value) VALUES(?,'.expires','000000000000000001')`, id))
 	}
 	if _, err := c.wire.Exec(ctx, orphans); err != nil {

@@ -6,74 +6,138 @@ import (
 	"log/slog"
 	"math/rand/v2"
 	"sync"
+	"sync/atomic"
 	"time"
 
+	"github.com/quorate/quorate/internal/base/bell"
 	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/internal/base/retry"
 	"github.com/quorate/quorate/store"
 )
 
-// sweepInterval is the longest pause between two sweeps.
-const sweepInterval = time.Minute
+const (
+	// sweepInterval is the longest pause between two sweeps.
+	sweepInterval = time.Minute
+	// watchedSweepInterval is that pause while the store has watchers, who learn of an expiry by the deletion of its row.
+	watchedSweepInterval = time.Second
+	// maxShare is how long Close may sweep.
+	maxShare = time.Second
+)
 
 // sweeper deletes expired records in the background. It is dormant until the store uses typed records or an expiry.
 //
-// Its goroutine starts with the store, and so belongs to the same bubble of package synctest as the store, or to none.
+// Its goroutines start with the store, and so belong to the same bubble of package synctest as the store, or to none.
 type sweeper struct {
+	st  *store.Store
+	log *slog.Logger
+
 	begin func() // makes it sweep periodically
 	hurry func() // also makes the first sweep start now, because the process may be short-lived
+
+	begun, hurried chan struct{} // closed by those functions
+	hasSwept       atomic.Bool
+	watchers       atomic.Int64
+	watched        chan struct{} // rung by each new watcher
+
 	stop  context.CancelFunc
-	done  chan struct{}
+	loops sync.WaitGroup
 }
 
 func startSweeper(st *store.Store, log *slog.Logger) *sweeper {
 	ctx, stop := context.WithCancel(context.Background())
-	begun, hurried := make(chan struct{}), make(chan struct{})
-	sw := &sweeper{stop: stop, done: make(chan struct{})}
-	sw.begin = sync.OnceFunc(func() { close(begun) })
+	sw := &sweeper{st: st, log: log, stop: stop, begun: make(chan struct{}), hurried: make(chan struct{}), watched: make(chan struct{}, 1)}
+	sw.begin = sync.OnceFunc(func() { close(sw.begun) })
 	sw.hurry = sync.OnceFunc(func() {
 		sw.begin()
-		close(hurried)
+		close(sw.hurried)
 	})
-	go func() {
-		defer close(sw.done)
-		select {
-		case <-begun:
-		case <-ctx.Done():
-			return
-		}
-		select {
-		case <-hurried:
-		case <-time.After(sweepPause()):
-		case <-ctx.Done():
-			return
-		}
-		keepSweeping(ctx, st, log)
-	}()
+	// Each has its own goroutine, because a sweep lasts as long as records keep expiring.
+	sw.loops.Go(func() { sw.keepSweeping(ctx) })
+	sw.loops.Go(func() { sw.keepSweepingForWatchers(ctx) })
 	return sw
 }
 
-// sweepPause varies, so that processes which start together do not sweep together.
-func sweepPause() time.Duration { return sweepInterval - rand.N(sweepInterval/4) }
+// upTo returns a pause that varies, so that processes which start together do not sweep together.
+func upTo(interval time.Duration) time.Duration { return interval - rand.N(interval/4) }
 
-func keepSweeping(ctx context.Context, st *store.Store, log *slog.Logger) {
-	for hasWarned := false; ; {
-		err := hidden.Of(st).Expiry().Sweep(ctx)
+const sweepFailed = "quorate: failed to delete expired records; they stay hidden, and later sweeps will try again"
+
+func (sw *sweeper) keepSweeping(ctx context.Context) {
+	select {
+	case <-sw.begun:
+	case <-ctx.Done():
+		return
+	}
+	select {
+	case <-sw.hurried:
+	case <-time.After(upTo(sweepInterval)):
+	case <-ctx.Done():
+	}
+	report := sw.warnOnce(ctx, sweepFailed)
+	for ctx.Err() == nil {
+		report(hidden.Of(sw.st).Expiry().Sweep(ctx))
+		if ctx.Err() == nil {
+			sw.hasSwept.Store(true)
+		}
+		retry.Sleep(ctx, upTo(sweepInterval))
+	}
+}
+
+// addWatcher makes the sweeper delete records soon after they expire, until remove is called.
+func (sw *sweeper) addWatcher() (remove func()) {
+	sw.hurry()
+	sw.watchers.Add(1)
+	bell.Ring(sw.watched)
+	return func() { sw.watchers.Add(-1) }
+}
+
+func (sw *sweeper) keepSweepingForWatchers(ctx context.Context) {
+	report := sw.warnOnce(ctx, sweepFailed)
+	for {
+		select {
+		case <-sw.watched:
+		case <-ctx.Done():
+			return
+		}
+		for sw.watchers.Load() > 0 && ctx.Err() == nil {
+			report(hidden.Of(sw.st).Expiry().SweepRecent(ctx))
+			retry.Sleep(ctx, upTo(watchedSweepInterval))
+		}
+	}
+}
+
+// warnOnce returns a function that takes the result of each run of a task, and logs the first of a series of failures.
+func (sw *sweeper) warnOnce(ctx context.Context, message string) func(error) {
+	hasWarned := false
+	return func(err error) {
 		isOutage := errors.Is(err, store.ErrUnavailable) || errors.Is(err, store.ErrClosed) // The application's own calls report that.
 		if err == nil {
 			hasWarned = false
 		} else if !hasWarned && !isOutage && ctx.Err() == nil {
 			hasWarned = true
-			log.Warn("quorate: failed to delete expired records; they stay hidden, and later sweeps will try again", "error", err)
-		}
-		if !retry.Sleep(ctx, sweepPause()) {
-			return
+			sw.log.Warn(message, "error", err)
 		}
 	}
 }
 
-// close interrupts a running sweep, and waits for the goroutine.
+// close interrupts a running sweep, and waits for the goroutines.
 func (sw *sweeper) close() {
 	sw.stop()
-	<-sw.done
+	sw.loops.Wait()
+}
+
+// doShare makes up for a hurried sweep that close has interrupted. Otherwise nothing would ever be deleted if all
+// processes are short-lived.
+func (sw *sweeper) doShare(ctx context.Context) {
+	select {
+	case <-sw.hurried:
+	default:
+		return
+	}
+	if sw.hasSwept.Swap(true) {
+		return
+	}
+	ctx, cancel := context.WithTimeout(ctx, maxShare)
+	defer cancel()
+	sw.warnOnce(ctx, sweepFailed)(hidden.Of(sw.st).Expiry().SweepWithoutRest(ctx))
 }

@@ -111,12 +111,9 @@ func (p *poller) enableAndStart(ctx context.Context, at cursor) (*read, error) {
 // enable calls [Enable] once for all watchers that ask for it at the same time, and waits out an outage.
 func (p *poller) enable(ctx context.Context, definition string) error {
 	done := p.enabling.DoChan(definition, func() (any, error) {
-		for pauses := retry.Pauses(); ; {
-			err := Enable(p.ctx, p.db.Engine(), definition, fmt.Sprint("quorate migrate -watch ", definition))
-			if err == nil || !mayPass(err) || !retry.Sleep(p.ctx, pauses.NextBackOff()) {
-				return nil, err
-			}
-		}
+		return nil, Persist(p.ctx, func() error {
+			return Enable(p.ctx, p.db.Engine(), definition, fmt.Sprint("quorate migrate -watch ", definition))
+		})
 	})
 	select {
 	case result := <-done:

@@ -9,6 +9,7 @@ import (
 	"github.com/quorate/quorate/internal/base/clock"
 	"github.com/quorate/quorate/internal/base/enginectx"
 	"github.com/quorate/quorate/internal/base/failure"
+	"github.com/quorate/quorate/internal/base/retry"
 	"github.com/quorate/quorate/internal/sql/declared"
 	"github.com/quorate/quorate/internal/sql/query"
 	"github.com/quorate/quorate/store/engine"
@@ -22,6 +23,18 @@ func mayPass(err error) bool {
 	is := func(target error) bool { return errors.Is(err, target) }
 	passing := []error{errNotMarked, engine.ErrUnavailable, engine.ErrFull, engine.ErrOutcomeUnknown, engine.ErrApplied, engine.ErrProtocol, context.DeadlineExceeded}
 	return slices.ContainsFunc(passing, is) && !is(engine.ErrClosed) && !is(engine.ErrSchema)
+}
+
+// Persist repeats a request until it succeeds, ctx ends, or the database gives an error that will not pass.
+func Persist(ctx context.Context, request func() error) error {
+	for pauses := retry.Pauses(); ; {
+		if err := request(); !mayPass(err) {
+			return err
+		}
+		if !retry.Sleep(ctx, pauses.NextBackOff()) {
+			return retry.Ended(ctx)
+		}
+	}
 }
 
 // serve sets the page of each read, or its error. That takes one request, and a second if a page needs a mark.

@@ -74,7 +74,7 @@ type pace struct {
 func (p *Purger) removeAll(ctx context.Context, db DB, victims []*Victim, extent extent, pace pace, refused func(*Victim, error)) (total int, err error) {
 	for len(victims) > 0 {
 		began := time.Now()
-		hurry := !pace.deadline.IsZero() && began.After(pace.deadline)
+		hurry := !pace.deadline.IsZero() && !began.Before(pace.deadline)
 		size := p.Size(victims)
 		n, err := remove(ctx, db, victims[:size], extent)
 		if err != nil && size > 1 && onlyOne(err) {

@@ -182,7 +182,7 @@ func lists() []bound {
 func cleanUp() []bound {
 	return slices.Concat(byKey(0, "waiting events", "received events", "keys of events"), []bound{
 		is("delete", few, 20, "what belongs to one execution"),
-		is("expired", 500, 0, "a page of 128"),
+		is("expired", 2000, 0, "a page of 512"),
 		is("erase", few, 20, "what belongs to one execution"),
 		is("erasing", few, 1, "its keys"),
 		is("unfinished erasure", few, 0, "a page of the descendants of one erasure"),

@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	"github.com/quorate/quorate/internal/sql/declared"
-	"github.com/quorate/quorate/internal/sql/keys"
 	"github.com/quorate/quorate/internal/sql/migration"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -61,13 +60,12 @@ func Migrate(ctx context.Context, eng engine.Engine) error {
 	return nil
 }
 
-// MigrateDown returns all of Quorate's tables to the schema of the previous release, 0.13. It
-// drops the tables and triggers that were created on demand, for keys and watches. No other
-// table changes. It leaves the engine open.
+// MigrateDown returns all of Quorate's tables to the schema of the previous release, 0.14. This
+// release has the same schema, so no table changes, and keys and watches stay in force. It leaves
+// the engine open.
 //
-// MigrateDown changes nothing and fails while a field is unique, because running programs would
-// store duplicates without noticing. It fails with [ErrSchema] if the tables are missing, or newer
-// than this release. Other errors come from the engine.
+// MigrateDown fails with [ErrSchema] if the tables are missing, or newer than this release. Other
+// errors come from the engine.
 func MigrateDown(ctx context.Context, eng engine.Engine) error {
 	if eng == nil {
 		return &InvalidError{Field: "engine", Reason: "is nil"}
@@ -83,36 +81,10 @@ func MigrateDown(ctx context.Context, eng engine.Engine) error {
 	if err == nil {
 		err = migration.CheckPrevious(ctx, eng, all)
 	}
-	if err == nil {
-		err = errIfUnique(ctx, eng)
-	}
-	for _, set := range declared.All {
-		if err == nil {
-			err = set.Drop(ctx, eng)
-		}
-	}
 	if err != nil {
 		return fmt.Errorf("migrate down to release %s: %w", migration.PreviousNumber, err)
 	}
 	return nil
-}
-
-func errIfUnique(ctx context.Context, eng engine.Engine) error {
-	exists, err := declared.Keys.Exists(ctx, eng)
-	if !exists {
-		return err
-	}
-	all, err := keys.Declarations(ctx, eng)
-	flags := ""
-	for _, d := range all {
-		if d.IsUnique {
-			flags += fmt.Sprintf(" -drop-key %q", d.Field)
-		}
-	}
-	if flags == "" {
-		return err
-	}
-	return fmt.Errorf("nothing was changed: that release can open the tables as they are, and the unique keys still hold for it; to give them up, first run: quorate migrate%s", flags)
 }
 
 // SchemaSQL returns a SQL script that sets up an empty database as [Migrate] would. The script

@@ -2,7 +2,7 @@
 # against.sh COMMIT [flags of peers] measures quick jobs with a commit and with this tree, in ROUNDS turns (3 by default).
 # Each side is built from its own tree. Run it in the root of the repository.
 set -euo pipefail
-commit=${1:?name a commit, such as RELEASE=d6ccc24e}
+commit=${1:?name a commit, such as RELEASE=a181a70e}
 shift
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT

@@ -148,7 +148,7 @@ var commands = []command{
 			"exit code."},
 	{name: "migrate", does: "create or upgrade all of Quorate's tables, or revert an upgrade", flags: "down index unique drop-key watch unwatch", standalone: true, run: migrate,
 		more: "Run it as a user who may change the schema. It is safe to repeat and to interrupt.\nA SQLite file is created if it is missing.\nWith -down it returns the tables to the previous release, if its schema differs.\n" +
-			"After -unwatch or -down, watchers have lost their positions. -down also drops all keys, but refuses while one is unique."},
+			"After -unwatch, watchers have lost their positions."},
 	{name: "schema", args: "ENGINE [FOLDER]", does: "print all tables as SQL for sqlite, rqlite or postgres", flags: "tool", min: 1, max: 2, standalone: true, run: printSchema,
 		more: "The script is for an empty database. To upgrade one, use \"quorate migrate\".\nOr let the application's own tool create and upgrade the tables on PostgreSQL:\n  quorate schema -tool goose postgres migrations\nadds the files that the folder lacks, numbered after those that it has."},
 	{name: "completion", args: "SHELL", does: "print the completion script for bash, zsh or fish", min: 1, max: 1, standalone: true, run: completion,

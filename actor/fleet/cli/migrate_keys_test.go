@@ -68,16 +68,12 @@ func TestMigrateDeclaresAndDropsKeys(t *testing.T) {
 	})
 }
 
-func TestMigrateDownKeepsAUniqueKey(t *testing.T) {
+func TestMigrateDownKeepsTheKeys(t *testing.T) {
 	operateEverywhere(t, func(o operator) {
 		o.wantSave(o.keyedUsers(), "ann", "ann@x", nil)
 		o.expect(0, "", "migrate", "-unique", "app:user:Email", "-index", "app:user:Team")
-		o.expect(exitFailed, `quorate migrate -drop-key "app:user:Email"`, "migrate", "-down")
-		o.wantKeysInForce()
-		o.expect(0, "", "migrate", "-drop-key", "app:user:Email")
 		o.expect(0, "can open the tables", "migrate", "-down")
-		o.expect(exitMissing, "migrate -index", "list", "-key", "app:user:Team=red")
-		o.wantSave(o.keyedUsers(), "eve", "ann@x", nil)
+		o.wantKeysInForce()
 	})
 }
 

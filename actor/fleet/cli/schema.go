@@ -25,7 +25,7 @@ func migrate(c *call) error {
 		return errWhichDatabase
 	}
 	if c.down && len(c.watch)+len(c.unwatch)+c.keys.count() > 0 {
-		return usagef("-down removes all keys and watches, so it goes with none of their flags")
+		return usagef("-down cannot be combined with the flags for keys and watches")
 	}
 	a, change, done := creating, c.migrateUp, "The tables are up to date."
 	if c.down {

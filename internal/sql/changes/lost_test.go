@@ -112,8 +112,7 @@ func TestADumpOfPostgresLosesAllPositions(t *testing.T) {
 
 func TestPositionsAreLostWithTheTriggers(t *testing.T) {
 	removals := map[string]func(process) error{
-		"unwatch":   func(p process) error { return changes.Disable(p.t.Context(), p.eng, "account") },
-		"step down": func(p process) error { return store.MigrateDown(p.t.Context(), p.eng) },
+		"unwatch": func(p process) error { return changes.Disable(p.t.Context(), p.eng, "account") },
 		"dropped": func(p process) error {
 			drop := `DROP TRIGGER quorate_watch_deleted`
 			if p.eng.Traits().Dialect == engine.PostgreSQL {
@@ -144,6 +143,17 @@ func TestPositionsAreLostWithTheTriggers(t *testing.T) {
 		if left := p.count(`quorate_changes`) + p.count(`quorate_marks`); left > 0 {
 			t.Errorf("%d rows are left", left)
 		}
+	})
+}
+
+func TestMigrateDownKeepsPositions(t *testing.T) {
+	onEngines(t, func(t *testing.T, db database) {
+		p := db.start(t)
+		p.put("a", 1)
+		w := p.watch("").reach(balances{"a": 1})
+		must(t, store.MigrateDown(t.Context(), p.eng))
+		p.put("b", 2)
+		p.watch(w.position).reach(balances{"b": 2})
 	})
 }
 

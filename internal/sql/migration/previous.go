@@ -8,10 +8,10 @@ import (
 )
 
 // Previous is the commit of the release that "quorate migrate -down" leads to. It has the same schema as this tree.
-const Previous = "d6ccc24e"
+const Previous = "a181a70e"
 
 // PreviousNumber is the number by which messages and the manual name the release [Previous].
-const PreviousNumber = "0.13"
+const PreviousNumber = "0.14"
 
 // Versioned is a set of tables whose version is on record.
 type Versioned struct {

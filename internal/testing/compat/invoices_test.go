@@ -27,7 +27,7 @@ func TestRetriesAcrossReleasesLoseNoSend(t *testing.T) {
 				for i, step := range []string{"enqueue", "fail", "finish"} {
 					compat.RunTool(t, ".", programs[by[i]], db.Engine, db.Address, step)
 				}
-				checkMails(t, compat.Texts(t, eng, "SELECT line FROM mails"), by[0] == "new" && by[1] != by[2])
+				checkMails(t, compat.Texts(t, eng, "SELECT line FROM mails"))
 				for _, left := range []string{
 					"SELECT execution_id FROM quorate_inbox",
 					"SELECT name FROM quorate_checkpoints",
@@ -43,15 +43,15 @@ func TestRetriesAcrossReleasesLoseNoSend(t *testing.T) {
 	}
 }
 
-// checkMails wants the mails of two attempts. mayRepeatKeys is true if those may have given a key different scopes.
-func checkMails(t *testing.T, lines []string, mayRepeatKeys bool) {
+// checkMails wants the mails of two attempts.
+func checkMails(t *testing.T, lines []string) {
 	times := make(map[string]int)
 	for _, line := range lines {
 		times[line]++
 	}
 	for _, sender := range []string{"acme parked", "acme failed", "acme run", "globex parked", "globex failed", "globex run"} {
 		got := fmt.Sprint(times[sender+" plain"], times[sender+" committed"], times[sender+" keyed"])
-		if got != "2 1 1" && (got != "2 1 2" || !mayRepeatKeys) {
+		if got != "2 1 1" {
 			t.Errorf("%s has sent its plain, committed and keyed mails %s times", sender, got)
 		}
 	}

@@ -14,7 +14,7 @@ import (
 
 const (
 	// Newest is the commit of the newest release.
-	Newest = "d6ccc24e"
+	Newest = "a181a70e"
 	// ThisTree stands for the working tree where a release is named.
 	ThisTree = "tree"
 

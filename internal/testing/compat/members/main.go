@@ -10,7 +10,6 @@ import (
 	"log"
 	"math/rand/v2"
 	"os"
-	"strings"
 	"sync"
 	"sync/atomic"
 
@@ -51,9 +50,9 @@ func main() {
 					switch err := write(ctx, s, random, addresses); {
 					case err == nil:
 						stored.Add(1)
-					case errors.Is(err, store.ErrNotFound), errors.Is(err, store.ErrConflict):
-					case errors.Is(err, engine.ErrNotApplied) && strings.Contains(err.Error(), "key"):
+					case errors.Is(err, store.ErrTaken):
 						refused.Add(1)
+					case errors.Is(err, store.ErrNotFound), errors.Is(err, store.ErrConflict):
 					default:
 						log.Fatal(err)
 					}

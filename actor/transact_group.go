@@ -38,6 +38,10 @@ type group struct {
 	isClosed        bool // no further change fits
 
 	sentBytes, stateBytes int
+
+	calling   *transaction // the update whose function is running
+	requests  groupRequests
+	committed []store.Committed // the result of each change, once the commit has succeeded
 }
 
 // pendingRecord is a record as the updates of a group have left it.
@@ -96,6 +100,15 @@ func (o *owner) buildGroup() {
 
 func (g *group) isFull() bool {
 	return g.isClosed || g.sentBytes >= maxGroupBytes || g.stateBytes >= maxStateBytes
+}
+
+// newest returns the last update of a group that is not empty.
+func (g *group) newest() *transaction { return g.results[len(g.results)-1].u }
+
+func (g *group) failAll(err error) {
+	for _, r := range g.results {
+		r.u.finish(store.Committed{}, err)
+	}
 }
 
 // admits reports whether the changes of tx can be stored together with those of the group.
@@ -159,27 +172,27 @@ func (g *group) addChange(c change) {
 // run calls the function of the update, and converts a panic into an error.
 func (tx *Tx) run() (err error) {
 	o := tx.owner
-	o.calling = tx.u
+	o.group.calling = tx.u
 	defer func() {
 		if v := recover(); v != nil {
-			o.calling = nil
+			o.group.calling = nil
 			err = notApplied(tx.u.name, &PanicError{Value: v, Stack: debug.Stack()})
 		}
 		err = cmp.Or(tx.err, err)
 		tx.owner = nil
 	}()
 	err = tx.u.fn(tx)
-	o.calling = nil
+	o.group.calling = nil
 	return err
 }
 
 // restartAfterGoexit restarts the owner if a function has ended its goroutine with runtime.Goexit. Only that update fails.
 func (o *owner) restartAfterGoexit() {
-	u := o.calling
-	if u == nil {
+	if o.group == nil || o.group.calling == nil {
 		return
 	}
-	o.calling = nil
+	u := o.group.calling
+	o.group.calling = nil
 	u.finish(store.Committed{}, notApplied(u.name, &PanicError{}))
 	o.retryGroup(nil)
 	o.updater.owners.Go(o.run)

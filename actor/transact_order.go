@@ -13,6 +13,13 @@ import "slices"
 // A closed owner takes only updates that need exactly its executions, and only until it has a successor. So a busy
 // execution keeps its owner and its state from one commit to the next, and nobody waits for an owner that never retires.
 
+// place is an owner's position among the owners that need its executions.
+type place struct {
+	ids                  []string // fixed once the owner is closed
+	isOpen               bool
+	waitsFor, successors map[*owner]struct{}
+}
+
 // enqueue gives u to its owner. It is called with updater.mu held, as are all functions in this file.
 func (up *updater) enqueue(u *transaction) {
 	o := up.ownerFor(u.ids)

@@ -19,7 +19,8 @@ import (
 // the executions that were only read. It raises a version by the number of its changes, so that no two states have the
 // same version. The next group builds on that write without another load.
 //
-// transact_order.go explains which owner gets an update, and transact_turns.go how other processes get their turn.
+// transact_order.go explains which owner gets an update, transact_next_step.go what becomes of a group, and
+// transact_turns.go how other processes get their turn.
 //
 // A function that changes nothing may have seen a state that is older than its call. Its result counts only if the state
 // was read after that call, or if the group's commit succeeds, which proves that the state was current.
@@ -30,26 +31,16 @@ type owner struct {
 	backoff *backoff.ExponentialBackOff // the delay after a conflict
 
 	// guarded by updater.mu
-	ids                  []string // fixed once it is closed
-	isOpen               bool
-	waitsFor, successors map[*owner]struct{}
-	clock                updateClock
-	queue                []*transaction
-	admitted             int       // how many updates have been admitted, which is also the number of the last one
-	pauseEnds            time.Time // when the latest pause for rivals ends
-	pauseTimer           *time.Timer
+	place
+	clock    updateClock
+	queue    []*transaction
+	admitted int // how many updates have been admitted, which is also the number of the last one
 
-	records    map[string]*record  // what the next group builds on, or nil if that must be loaded
-	holders    map[keys.Key]holder // from the same snapshot as records
-	asOf       int                 // the number of the last update admitted before all records were known to be current
-	isRecorded map[event]bool      // what checkEvents has found out about these records
-	group      *group
-	calling    *transaction // the update whose function is running
-	reusedTx   Tx
-
+	snapshot
 	hasLoadedBefore bool
-	loadTook        time.Duration
-	isTentative     bool // nothing has shown that records were ever current: see transact_tentative.go
+	group           *group
+	reusedTx        Tx
+	turns           turns
 
 	// groupLimit halves when a group fails for which some of its updates are not to blame, and doubles after a success.
 	groupLimit int
@@ -57,9 +48,17 @@ type owner struct {
 	lastMember int
 	// expectsRepeats makes a group check its events before its commit, which the repeats would only fail.
 	expectsRepeats bool
+}
 
-	streaks    []streakOf
-	backlogEnd int // the number of the last update admitted before the latest conflict
+// snapshot is what the next group builds on. The zero value must be loaded first.
+type snapshot struct {
+	records    map[string]*record
+	holders    map[keys.Key]holder
+	isRecorded map[event]bool // what checkEvents has found out about these records
+
+	asOf        int  // the number of the last update admitted before all records were known to be current
+	isTentative bool // nothing has shown that the records were ever current: see transact_tentative.go
+	loadTook    time.Duration
 }
 
 // record is an execution as its owner has last read or committed it.
@@ -81,20 +80,68 @@ func (o *owner) run() {
 	for first := o.continueOrRetire(); first != nil; first = o.continueOrRetire() {
 		ids, upTo := o.nextIDs()
 		o.resumeStreaks(ids)
-		if !o.hasLoaded(first) && !o.load(ids, upTo) {
-			continue
+		if !o.hasLoaded(first) {
+			if err := o.load(ids, upTo); err != nil {
+				continue
+			}
 		}
 		o.buildGroup()
-		switch g := o.group; {
-		case g.blocked != nil && len(g.results) == 0:
-			o.deleteExpired(g.blocked)
-		case (g.hasRefusedEvent || o.expectsRepeats) && !o.checkEvents():
-		case len(g.changes) > 0:
+		o.settleGroup()
+	}
+}
+
+// settleGroup takes steps until each update of the group is finished or queued again.
+func (o *owner) settleGroup() {
+	g := o.group
+	step := nextStep(o.facts())
+	for ; step == checkEvents || step == sendCommit; step = nextStep(o.facts()) {
+		if step == checkEvents {
+			o.checkEvents()
+		} else {
 			o.commit()
-			o.suspendStreaks()
-		default:
-			o.finishUnchanged()
 		}
+	}
+	switch step {
+	case deleteExpired:
+		o.deleteExpired(g.blocked)
+	case finishUnchanged:
+		o.finishUnchanged()
+	case finishCommitted:
+		o.finishCommitted()
+	case failAll:
+		g.failAll(g.requests.checkErr)
+	case failChanges:
+		o.failChanges(g.requests.commitErr)
+	case rerunWithRepeats:
+		o.lastMember = g.newest().number // Newcomers could bring further repeats.
+		o.retryGroup(nil)
+	case rerunAfterConflict:
+		o.retryAfterConflict(g.requests.commitErr)
+	case rerunAfterProof:
+		o.forget()
+		o.retryGroup(nil)
+	case rerunInSmallerGroup:
+		o.groupLimit = len(g.results) / 2
+		o.retryGroup(nil)
+	}
+	if g.requests.isSent {
+		o.suspendStreaks()
+	}
+}
+
+func (o *owner) facts() groupFacts {
+	g := o.group
+	return groupFacts{
+		isBlocked:          g.blocked != nil && len(g.results) == 0,
+		isTentative:        o.isTentative,
+		changers:           g.changers,
+		changes:            len(g.changes),
+		records:            len(g.records),
+		consumes:           g.consumes,
+		hasUncheckedEvents: o.hasUncheckedEvents(),
+		hasRefusedEvent:    g.hasRefusedEvent,
+		expectsRepeats:     o.expectsRepeats,
+		requests:           g.requests,
 	}
 }
 
@@ -103,7 +150,7 @@ func (o *owner) hasLoaded(u *transaction) bool {
 }
 
 // forget makes the next group load its executions.
-func (o *owner) forget() { o.records, o.holders, o.isRecorded = nil, nil, nil }
+func (o *owner) forget() { o.snapshot = snapshot{} }
 
 // finishUnchanged finishes a group without changes. Updates that were admitted after the records were read may have
 // missed another writer's commit, so they run again.
@@ -130,37 +177,15 @@ func (o *owner) finishUnchanged() {
 	}
 }
 
-// commit sends the group's changes, and then finishes each of its updates or queues it again.
+// commit sends the group's changes, and notes the outcome.
 func (o *owner) commit() {
 	g := o.group
 	asOf := o.lastAdmitted()
-	results, err := o.send(g)
+	g.committed, g.requests.commitErr = o.send(g)
+	g.requests.isSent = true
 	o.updater.habit.note(true /* hasCommitted */)
-	isGone := errors.Is(err, store.ErrGone)
-	hasWonSwap := len(g.records) == 1 && errors.Is(err, store.ErrTaken) // A key is checked only when its row changes.
-	if err == nil || isGone || hasWonSwap {
+	if provesRecordsCurrent(g.requests.commitErr, len(g.records)) {
 		o.confirm(asOf)
-	}
-	// Among several changes or executions, the error does not show what is gone.
-	isGoneUnclear := isGone && len(g.changes)+len(g.records) > 2
-	switch {
-	case err == nil:
-		o.finishCommitted(results)
-	case isGoneUnclear && !o.checkEvents():
-	case isGoneUnclear && !g.consumes: // Nothing can be gone, so an absent execution has existed for a moment.
-		o.retryAfterConflict(store.ErrConflict)
-	case errors.Is(err, store.ErrTaken) && !o.checkEvents(): // A repeat is reported as that, whatever its change.
-	case isConflict(err):
-		o.retryAfterConflict(err)
-	case o.isTentative && mayBeCausedByChange(err):
-		o.forget()
-		o.retryGroup(nil)
-	case g.changers > 1 && mayBeCausedByChange(err):
-		// Either one update is at fault, or the group is too large.
-		o.groupLimit = len(g.results) / 2
-		o.retryGroup(nil)
-	default:
-		o.failChanges(err)
 	}
 }
 
@@ -173,7 +198,7 @@ func (o *owner) confirm(asOf int) {
 	}
 }
 
-func (o *owner) finishCommitted(results []store.Committed) {
+func (o *owner) finishCommitted() {
 	g := o.group
 	for r, p := range g.pending {
 		r.stored = p.state
@@ -182,23 +207,22 @@ func (o *owner) finishCommitted(results []store.Committed) {
 	o.groupLimit = min(2*o.groupLimit, maxGroup)
 	o.backoff.Reset()
 	for _, r := range g.results { // Those without changes count too, because they saw the current state.
-		o.finish(r, results)
+		o.finish(r, g.committed)
 	}
 	o.pauseForRivals()
 }
 
 func (o *owner) retryAfterConflict(err error) {
 	g := o.group
-	now := time.Now()
-	for i := range o.streaks {
-		o.streaks[i].lost(now)
+	if !isConflict(err) {
+		err = store.ErrConflict // The updates must not fail with ErrGone at their time limit.
 	}
+	o.turns.lost(o.lastAdmitted())
 	// A conflict names the first execution that has changed. If the oldest update does not need that one, it would have
 	// won alone. A large group could otherwise lose forever beside other writers.
 	if conflict, ok := errors.AsType[*store.ConflictError](err); ok && !slices.Contains(g.results[0].u.ids, conflict.ID) {
 		o.groupLimit = max(1, len(g.results)/2)
 	}
-	o.backlogEnd = o.lastAdmitted()
 	o.forget()
 	o.retryGroup(err)
 	retry.Sleep(o.updater.ctx, o.backoff.NextBackOff())
@@ -218,14 +242,4 @@ func (o *owner) failChanges(err error) {
 	g.results = unchanged
 	o.forget()
 	o.retryGroup(nil)
-}
-
-// isConflict reports whether another writer has changed an execution.
-func isConflict(err error) bool {
-	return errors.Is(err, store.ErrConflict) && !errors.Is(err, store.ErrGone)
-}
-
-// mayBeCausedByChange reports whether a commit was certainly not applied, and its content may be the reason.
-func mayBeCausedByChange(err error) bool {
-	return !isRetryable(err) && !errors.Is(err, store.ErrClosed) && !errors.Is(err, store.ErrRolledBack)
 }

@@ -12,36 +12,38 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// load reads executions and keys from one snapshot, and reports whether it succeeded. An error fails the updates
-// up to the given number, which need those executions.
-func (o *owner) load(ids []string, upTo int) bool {
+// load reads executions and keys from one snapshot. After an error, the updates up to the given number have failed,
+// unless another load may succeed.
+func (o *owner) load(ids []string, upTo int) error {
 	asOf := o.lastAdmitted()
 	o.awaitEarlierWrites(ids)
 	o.forget()
 	wanted := o.nextKeys(upTo)
 	o.isTentative = len(ids)+len(wanted) > 0 && o.mayLoadTentatively()
 	o.hasLoadedBefore = true
+	if !o.isTentative {
+		o.asOf = asOf
+	}
 	began := time.Now()
 	err := o.readRecords(ids, wanted)
 	o.loadTook = time.Since(began)
-	switch {
-	case err == nil && o.isTentative:
-		o.asOf = 0
-		return true
-	case err == nil:
-		o.asOf = asOf
-		return true
-	case o.isTentative && isAnswer(err):
-		return false
+	if err != nil {
+		o.handleFailedLoad(err, len(ids)+len(wanted), upTo)
 	}
-	if isDivisible := len(ids)+len(wanted) > 1 && o.groupLimit > 1; isDivisible && errors.Is(err, store.ErrTooLarge) {
+	return err
+}
+
+func (o *owner) handleFailedLoad(err error, reads, upTo int) {
+	if o.isTentative && isAnswer(err) {
+		return // The next load has a proof.
+	}
+	if isDivisible := reads > 1 && o.groupLimit > 1; isDivisible && errors.Is(err, store.ErrTooLarge) {
 		o.groupLimit /= 2
-		return false
+		return
 	}
 	for u := o.next(upTo); u != nil; u = o.next(upTo) {
 		u.finish(store.Committed{}, err)
 	}
-	return false
 }
 
 func (o *owner) readRecords(ids []string, wanted []keys.Key) error {
@@ -96,44 +98,48 @@ func (o *owner) read(key readKey, set *readSet, isTentative bool) error {
 	return set.failure()
 }
 
-// checkEvents finds out which of the group's events are already recorded, in one read. It reports whether the group
-// stands. If it does not, its updates have failed, or are queued to run again without newcomers that could bring further
-// repeats.
-func (o *owner) checkEvents() (stands bool) {
+// isUnchecked reports whether an event may have been recorded without the owner's knowledge.
+func (o *owner) isUnchecked(e event) bool {
+	_, isKnown := o.isRecorded[e]
+	return !isKnown && o.records[e.id].stored != nil
+}
+
+func (o *owner) hasUncheckedEvents() bool {
+	for e := range o.group.events {
+		if o.isUnchecked(e) {
+			return true
+		}
+	}
+	return false
+}
+
+// checkEvents finds out which of the group's events are already recorded, in one read.
+func (o *owner) checkEvents() {
 	g := o.group
 	var events []event
 	var ids, names []string
 	for e := range g.events {
-		if _, isKnown := o.isRecorded[e]; !isKnown && o.records[e.id].stored != nil {
+		if o.isUnchecked(e) {
 			events, ids, names = append(events, e), append(ids, e.id), append(names, e.name)
 		}
-	}
-	if len(events) == 0 {
-		return true
 	}
 	set := newReadSet(len(events))
 	for i, e := range events {
 		set.reads[i], _ = o.updater.core.st.PrepareIsProcessed(e.id, e.name) // The events have been checked.
 	}
-	if err := o.read(readKey{isProcessed, strings.Join(ids, "\x00"), strings.Join(names, "\x00")}, set, false /* isTentative */); err != nil {
-		for _, r := range g.results {
-			r.u.finish(store.Committed{}, err)
-		}
-		return false
+	key := readKey{isProcessed, strings.Join(ids, "\x00"), strings.Join(names, "\x00")}
+	g.requests.checkErr = o.read(key, set, false /* isTentative */)
+	if g.requests.checkErr != nil {
+		return
 	}
 	if o.isRecorded == nil {
 		o.isRecorded = make(map[event]bool, len(events))
 	}
-	o.expectsRepeats = false
 	for i, e := range events {
 		o.isRecorded[e] = set.reads[i].Loaded().Processed
-		o.expectsRepeats = o.expectsRepeats || o.isRecorded[e]
+		g.requests.hasRepeat = g.requests.hasRepeat || o.isRecorded[e]
 	}
-	if o.expectsRepeats {
-		o.lastMember = g.results[len(g.results)-1].u.number
-		o.retryGroup(nil)
-	}
-	return !o.expectsRepeats
+	o.expectsRepeats = g.requests.hasRepeat
 }
 
 // awaitEarlierWrites waits for the pending writes of some executions, which a load or a joint write would overtake.

@@ -13,7 +13,7 @@ import (
 // mayLoadTentatively reports whether the next load should be tentative.
 func (o *owner) mayLoadTentatively() bool {
 	// A caller that updates one record in a loop would always have a commit in flight, which no rival could overtake.
-	isInStreak := slices.ContainsFunc(o.streaks, func(s streakOf) bool { return s.commits > 0 })
+	isInStreak := slices.ContainsFunc(o.turns.streaks, func(s streakOf) bool { return s.commits > 0 })
 	return o.updater.core.tentative != nil && !o.hasLoadedBefore && !isInStreak && o.updater.habit.favoursTentative()
 }
 

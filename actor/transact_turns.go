@@ -111,12 +111,31 @@ func (all *streaks) suspend(id string, s streak, now time.Time) {
 	all.newer[id] = s
 }
 
+// turns is what an owner needs to take turns with other stores.
+type turns struct {
+	streaks    []streakOf
+	backlogEnd int // the number of the last update admitted before the latest conflict
+
+	// guarded by updater.mu
+	pauseEnds  time.Time // when the latest pause for rivals ends
+	pauseTimer *time.Timer
+}
+
+// lost records a commit that met a conflict.
+func (t *turns) lost(lastAdmitted int) {
+	now := time.Now()
+	for i := range t.streaks {
+		t.streaks[i].lost(now)
+	}
+	t.backlogEnd = lastAdmitted
+}
+
 // resumeStreaks looks up the streak of each execution that the next group may need.
 func (o *owner) resumeStreaks(ids []string) {
 	now := time.Now()
-	o.streaks = o.streaks[:0]
+	o.turns.streaks = o.turns.streaks[:0]
 	for _, id := range ids {
-		o.streaks = append(o.streaks, streakOf{id, o.updater.streaks.resume(id, now)})
+		o.turns.streaks = append(o.turns.streaks, streakOf{id, o.updater.streaks.resume(id, now)})
 	}
 }
 
@@ -130,8 +149,8 @@ type streakOf struct {
 func (o *owner) suspendStreaks() {
 	now := time.Now()
 	isBusy := false
-	for i := range o.streaks {
-		s := &o.streaks[i]
+	for i := range o.turns.streaks {
+		s := &o.turns.streaks[i]
 		o.updater.streaks.suspend(s.id, s.streak, now)
 		isBusy = isBusy || s.isBusy(now)
 	}
@@ -142,12 +161,11 @@ func (o *owner) suspendStreaks() {
 
 // pauseForRivals pauses after a successful commit if it is the rivals' turn. A store that is closing does not pause.
 func (o *owner) pauseForRivals() {
-	newest := o.group.results[len(o.group.results)-1].u
-	hasBacklog := newest.number < o.backlogEnd
+	hasBacklog := o.group.newest().number < o.turns.backlogEnd
 	now := time.Now()
 	isRivalsTurn := false
-	for i := range o.streaks {
-		s := &o.streaks[i]
+	for i := range o.turns.streaks {
+		s := &o.turns.streaks[i]
 		s.won(now)
 		// A request that was read before the last pause has probably been served by that pause.
 		isRequested := o.updater.turnRequests.has(s.id, s.runningSince)
@@ -158,8 +176,8 @@ func (o *owner) pauseForRivals() {
 	}
 	pause := min(turnPause, o.updater.db.limit/2)
 	o.updater.mu.Lock()
-	o.pauseEnds = time.Now().Add(pause)
-	o.pauseTimer = time.NewTimer(pause)
+	o.turns.pauseEnds = time.Now().Add(pause)
+	o.turns.pauseTimer = time.NewTimer(pause)
 	for _, u := range o.queue {
 		o.shortenPauseFor(u)
 	}
@@ -170,15 +188,15 @@ func (o *owner) pauseForRivals() {
 	}
 	o.updater.mu.Unlock()
 	select {
-	case <-o.pauseTimer.C:
+	case <-o.turns.pauseTimer.C:
 	case <-o.updater.core.closing:
 	}
 	// A shortened pause may not have sufficed, so another one follows if the rival still asks.
 	wasComplete := time.Since(now) >= turnPause
-	for i := range o.streaks {
-		o.streaks[i].runningSince = time.Now()
+	for i := range o.turns.streaks {
+		o.turns.streaks[i].runningSince = time.Now()
 		if wasComplete {
-			o.streaks[i].lastPause = now
+			o.turns.streaks[i].lastPause = now
 		}
 	}
 }
@@ -192,8 +210,8 @@ func (o *owner) shortenPauseFor(u *transaction) {
 	}
 	now := time.Now()
 	allowed := deadline.Sub(now) / 2
-	if end := now.Add(allowed); allowed > 0 && end.Before(o.pauseEnds) {
-		o.pauseEnds = end
-		o.pauseTimer.Reset(allowed)
+	if end := now.Add(allowed); allowed > 0 && end.Before(o.turns.pauseEnds) {
+		o.turns.pauseEnds = end
+		o.turns.pauseTimer.Reset(allowed)
 	}
 }

@@ -98,7 +98,7 @@ func (s *Store) Backlogs(ctx context.Context) ([]Backlog, error) {
 	for _, row := range groups {
 		overdue += intOf(row.At(1))
 	}
-	if overdue > maxCounted && s.searches.ByDefinition {
+	if overdue > maxCounted && s.schema.Searches.ByDefinition {
 		own, err := s.overdueOfEach(ctx, now, until, others)
 		if err != nil {
 			return nil, fmt.Errorf("look at the inbox: %w", err)

@@ -23,10 +23,10 @@ func (s *Store) isFree() string {
 		isSuspended = `coalesce((SELECT e.definition_id=q.definition_id AND e.quorate_list IN ('SUSPENDED','SUSPENDED+') FROM executions e WHERE e.id=q.execution_id),false)`
 		// Events that are due at the times 1 and 2 go before a retrying one. If that one is late, it says so itself.
 		isBehindRetry = `q.retry_at=0 AND q.due NOT IN (1,2) AND EXISTS(SELECT 1 FROM quorate_inbox h WHERE h.execution_id=q.execution_id AND ` +
-			isTried + ` AND h.definition_id||''=q.definition_id LIMIT 1 OFFSET 0)`
+			jobrows.Tried + ` AND h.definition_id||''=q.definition_id LIMIT 1 OFFSET 0)`
 	)
 	condition := `q.retry_at<=?1 AND NOT ` + facts.SQLIsVouchedFor(s.traits.Dialect, "q", "?2") + ` AND NOT ` + isSuspended
-	if s.searches.Jobs {
+	if s.schema.Searches.Jobs {
 		condition += ` AND NOT (` + isBehindRetry + `)`
 	}
 	return condition
@@ -144,7 +144,7 @@ func (s *Store) sampleFree(ctx context.Context, definition string, behind int64,
 			break
 		}
 	}
-	if s.searches.Jobs { // a handler that hangs is alone, and may be anywhere
+	if s.schema.Searches.Jobs { // a handler that hangs is alone, and may be anywhere
 		hung := `SELECT ` + dueColumns + ` FROM quorate_inbox q WHERE definition_id=? AND ` + jobrows.Noted(s.traits.Dialect) +
 			` AND ` + facts.SQLIsHung(s.traits.Dialect, "q") + ` LIMIT 1`
 		stmts = append(stmts, engine.Statement{Name: "oldest event", SQL: hung, Args: []engine.Value{engine.Text(definition)}})

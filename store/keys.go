@@ -72,7 +72,7 @@ func mayPassKeysOn(w *Write, reason error) bool {
 
 // learnUniqueFields reads the declarations. A role that may not read them only loses what [keys.Unique] is good for.
 func (s *Store) learnUniqueFields(ctx context.Context) error {
-	if !s.hasKeys {
+	if !s.schema.HasKeys {
 		return nil
 	}
 	all, err := keys.Declarations(ctx, s.eng)

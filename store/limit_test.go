@@ -3,6 +3,7 @@ package store
 import (
 	"context"
 	"errors"
+	"log/slog"
 	"testing"
 	"time"
 
@@ -10,6 +11,8 @@ import (
 	"github.com/quorate/quorate/internal/base/retry"
 	"github.com/quorate/quorate/store/engine"
 )
+
+var quiet = WithLogger(slog.New(slog.DiscardHandler))
 
 // silentEngine never answers.
 type silentEngine struct{ *fakeEngine }

@@ -8,6 +8,7 @@ import (
 
 	"github.com/quorate/quorate/internal/sql/declared"
 	"github.com/quorate/quorate/internal/sql/migration"
+	"github.com/quorate/quorate/internal/sql/schema"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -49,15 +50,7 @@ func Migrate(ctx context.Context, eng engine.Engine) error {
 			return err
 		}
 	}
-	if err := s.rewriteOutdated(ctx); err != nil {
-		return fmt.Errorf("replace views and triggers: %w", err)
-	}
-	if !s.searches.areComplete() {
-		if err := s.buildSearchIndexes(ctx); err != nil {
-			return fmt.Errorf("build the indexes for lists: %w", err)
-		}
-	}
-	return nil
+	return s.schema.Complete(ctx)
 }
 
 // MigrateDown returns all of Quorate's tables to the schema of the previous release, 0.14. This
@@ -70,7 +63,7 @@ func MigrateDown(ctx context.Context, eng engine.Engine) error {
 	if eng == nil {
 		return &InvalidError{Field: "engine", Reason: "is nil"}
 	}
-	all := []migration.Versioned{{Name: "store", Version: schemaVersion, Table: "quorate_schema", Where: "id=1"}}
+	all := []migration.Versioned{{Name: "store", Version: schema.Version, Table: "quorate_schema", Where: "id=1"}}
 	for _, c := range migration.All {
 		all = append(all, c.Versioned())
 	}
@@ -87,22 +80,68 @@ func MigrateDown(ctx context.Context, eng engine.Engine) error {
 	return nil
 }
 
+// recordMarkedVersion gives a dump of the schema alone the rows with its versions, which [MigrateDown] has to find.
+func recordMarkedVersion(ctx context.Context, eng engine.Engine) error {
+	s := Store{eng: eng, traits: eng.Traits()}
+	isOnlyMarked, err := s.newMigrator().IsOnlyMarked(ctx)
+	if !isOnlyMarked {
+		return err
+	}
+	return Migrate(ctx, eng)
+}
+
 // SchemaSQL returns a SQL script that sets up an empty database as [Migrate] would. The script
 // cannot upgrade a database: its first statement fails if the store's tables exist. engineName must
 // be "sqlite", "rqlite" or "postgres". Any other name fails with [ErrInvalid].
 func SchemaSQL(engineName string) (string, error) {
-	s := Store{traits: engine.Traits{Name: engineName}}
+	traits := engine.Traits{Name: engineName}
 	switch engineName {
 	case "sqlite", "rqlite":
-		s.traits.Dialect = engine.SQLite
+		traits.Dialect = engine.SQLite
 	case "postgres":
-		s.traits.Dialect = engine.PostgreSQL
+		traits.Dialect = engine.PostgreSQL
 	default:
 		return "", &InvalidError{Field: "engine", Reason: "is none of sqlite, rqlite and postgres"}
 	}
-	// If a tool goes on after an error, an older version stays on record, so its upgrade still runs.
-	stmts := append(s.changes(catalog{}, false), fmt.Sprintf(`INSERT INTO quorate_schema(id,version) VALUES(1,%d) ON CONFLICT(id) DO NOTHING`, schemaVersion))
-	stmts = append(stmts, migration.Statements(s.traits.Dialect)...)
-	stmts[0] = strings.Replace(stmts[0], " IF NOT EXISTS", "", 1)
+	stmts := append(schema.Statements(traits), migration.Statements(traits.Dialect)...)
 	return strings.Join(stmts, ";\n\n") + ";\n", nil
+}
+
+func (s *Store) newMigrator() *schema.Migrator {
+	return &schema.Migrator{Engine: s.eng, Query: s.ask, GroupErrors: s.groupErrors, Log: s.log, MustExist: s.mustExist}
+}
+
+// Searches tells what the indexes of the inbox could find when the store was opened.
+func (b bridge) Searches() schema.Searches { return b.s.schema.Searches }
+
+// groupErrors gives the executions that an upgrade has listed the error labels that a commit
+// would give them. Triggers cannot compute an [ErrorGroup], so they store the text itself.
+func (s *Store) groupErrors(ctx context.Context) error {
+	const (
+		page    = `SELECT DISTINCT value AS value FROM quorate_labels WHERE name='` + labelError + `' AND value>? ORDER BY value LIMIT 500`
+		regroup = `UPDATE quorate_labels SET value=? WHERE name='` + labelError + `' AND value=?`
+	)
+	for after := ""; ; {
+		results, err := s.query(ctx, Linearizable, []engine.Statement{{SQL: page, Args: []engine.Value{engine.Text(after)}}})
+		if err != nil {
+			return err
+		}
+		var stmts []engine.Statement
+		last := after
+		for i := range results[0].Len() {
+			if text, ok := results[0].Fields(i, 1)[0].Text(); ok && isPortable(text) {
+				last = text
+				if ErrorGroup(text) != text {
+					stmts = append(stmts, engine.Statement{SQL: regroup, Args: []engine.Value{engine.Text(ErrorGroup(text)), engine.Text(text)}})
+				}
+			}
+		}
+		if len(stmts) > 0 {
+			_, err = s.exec(ctx, stmts)
+		}
+		if err != nil || last <= after {
+			return err
+		}
+		after = last
+	}
 }

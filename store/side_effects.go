@@ -290,3 +290,13 @@ func (sp *Spawn) encode(l *Limits, row *plan.Spawn) error {
 	*row = plan.Spawn{Child: sp.ChildID, RootPath: sp.RootPath, Context: sp.Context.Raw()}
 	return checkDocument("Context", row.Context, l.MaxState)
 }
+
+func journalSize(c *Commit) (size int) {
+	for _, row := range hidden.Of(c).journalRows {
+		size += 64 + len(c.Execution.ID) + len(row.Data)
+	}
+	for _, row := range hidden.Of(c).requiredEvents {
+		size += 64 + len(c.Execution.ID) + len(row.Fingerprint)
+	}
+	return size
+}

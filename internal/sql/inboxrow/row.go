@@ -3,7 +3,7 @@
 //
 // The inbox has few indexes. An ordinary event is in one small index, by definition, which holds no timers. So the
 // oldest due event is found exactly, even beside a million timers. Timers, delayed events and parked events stay
-// longer, and are also indexed by execution. The indexes of store/schema_search.go serve only those who look. One of
+// longer, and are also indexed by execution. The indexes of schema/search.go serve only those who look. One of
 // them has each start by its id, so that a look at a job does not depend on the backlog.
 package inboxrow
 

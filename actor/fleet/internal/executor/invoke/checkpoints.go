@@ -23,7 +23,7 @@ import (
 // revision.
 //
 // Checkpoints are written separately from the step's commit, and only while their event's row exists. A trigger deletes
-// them with that row (store/schema_checkpoints.go), so the code that removes events need not know about them. If the
+// them with that row (internal/sql/schema/checkpoints.go), so the code that removes events need not know about them. If the
 // row is gone when a handler reads its checkpoints, the handler is stopped, because it would repeat finished work.
 
 const (

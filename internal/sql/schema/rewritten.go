@@ -1,4 +1,4 @@
-package store
+package schema
 
 import (
 	"context"
@@ -39,23 +39,23 @@ func (c catalog) rewrites(d engine.Dialect) (ddl []string) {
 }
 
 // rewriteOutdated does nothing where the schema may not be changed.
-func (s *Store) rewriteOutdated(ctx context.Context) error {
-	if s.mustExist || len(s.rewrites) == 0 {
+func (m *Migrator) rewriteOutdated(ctx context.Context) error {
+	if m.MustExist || len(m.rewrites) == 0 {
 		return nil
 	}
-	err := s.eng.Define(ctx, s.rewrites)
+	err := m.Engine.Define(ctx, m.rewrites)
 	if err != nil && !errors.Is(err, engine.ErrUnauthorized) && !errors.Is(err, engine.ErrReadOnly) {
 		return err
 	}
-	s.rewrites = nil
+	m.rewrites = nil
 	return nil
 }
 
-// tryToRewriteOutdated leaves them to [Migrate] or to the next process if that fails.
-func (s *Store) tryToRewriteOutdated(ctx context.Context) {
+// TryToRewriteOutdated leaves them to store.Migrate or to the next process if that fails.
+func (m *Migrator) TryToRewriteOutdated(ctx context.Context) {
 	ctx, cancel := context.WithTimeout(ctx, rewriteTimeout)
 	defer cancel()
-	if err := s.rewriteOutdated(ctx); err != nil {
-		s.log.Info(`quorate: views, functions and triggers keep their earlier definitions until the next start, or "quorate migrate"`, "error", err)
+	if err := m.rewriteOutdated(ctx); err != nil {
+		m.Log.Info(`quorate: views, functions and triggers keep their earlier definitions until the next start, or "quorate migrate"`, "error", err)
 	}
 }

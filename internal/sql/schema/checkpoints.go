@@ -1,4 +1,6 @@
-package store
+package schema
+
+import "github.com/quorate/quorate/internal/sql/inboxrow"
 
 // An event's checkpoints share a scope: the sequence number that the event had when it got its first.
 // The inbox's column checkpoints holds it, and a replay copies it to the event's new row. A trigger
@@ -10,7 +12,7 @@ const (
 
 	dropCheckpoints = `DELETE FROM quorate_checkpoints WHERE execution_id=old.execution_id AND scope=old.checkpoints AND ` + isLastOfScope + `;`
 	isLastOfScope   = `(old.parked=0 OR NOT EXISTS(` +
-		`SELECT 1 FROM quorate_inbox i WHERE i.execution_id=old.execution_id AND ` + isLasting + ` AND i.checkpoints=old.checkpoints))`
+		`SELECT 1 FROM quorate_inbox i WHERE i.execution_id=old.execution_id AND ` + inboxrow.SQLLasting + ` AND i.checkpoints=old.checkpoints))`
 
 	whenRemoved            = ` quorate_inbox_removed AFTER DELETE ON quorate_inbox FOR EACH ROW WHEN (old.checkpoints>0) `
 	removedTrigger         = `CREATE TRIGGER IF NOT EXISTS` + whenRemoved + `BEGIN ` + dropCheckpoints + ` END`

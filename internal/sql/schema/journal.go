@@ -1,9 +1,6 @@
-package store
+package schema
 
-import (
-	"github.com/quorate/quorate/internal/base/hidden"
-	"github.com/quorate/quorate/internal/sql/migration"
-)
+import "github.com/quorate/quorate/internal/sql/migration"
 
 // The journal of a workflow is written by its execution's commits, and read by actor/fleet/internal/format/runlog.
 // A trigger removes it with the execution, whoever deletes that.
@@ -27,14 +24,4 @@ var quorateDeleted = migration.Definer{
 	` + dropHistoryPostgres + `
 	RETURN NULL;
 END`,
-}
-
-func journalSize(c *Commit) (size int) {
-	for _, row := range hidden.Of(c).journalRows {
-		size += 64 + len(c.Execution.ID) + len(row.Data)
-	}
-	for _, row := range hidden.Of(c).requiredEvents {
-		size += 64 + len(c.Execution.ID) + len(row.Fingerprint)
-	}
-	return size
 }

@@ -1,4 +1,4 @@
-package store
+package schema
 
 import (
 	"context"
@@ -41,13 +41,13 @@ type citusRisks struct {
 	managed []string
 }
 
-// checkCitus returns [ErrSchema] if Citus has spread one of the tables that are there. It would refuse many
+// checkCitus returns [engine.ErrSchema] if Citus has spread one of the tables that are there. It would refuse many
 // statements, and could lose a send without an error.
-func (s *Store) checkCitus(ctx context.Context, there map[string]bool) (citusRisks, error) {
-	if s.traits.Dialect != engine.PostgreSQL || !there[citusCatalog] {
+func (m *Migrator) checkCitus(ctx context.Context, there map[string]bool) (citusRisks, error) {
+	if m.dialect() != engine.PostgreSQL || !there[citusCatalog] {
 		return citusRisks{}, nil
 	}
-	results, err := s.ask(ctx, engine.Linearizable, []engine.Statement{{SQL: sqlCitusTables}, {SQL: sqlCitusCommits}})
+	results, err := m.Query(ctx, engine.Linearizable, []engine.Statement{{SQL: sqlCitusTables}, {SQL: sqlCitusCommits}})
 	if err != nil {
 		return citusRisks{}, err
 	}
@@ -68,7 +68,7 @@ func (s *Store) checkCitus(ctx context.Context, there map[string]bool) (citusRis
 	}
 	if len(spread) > 0 {
 		return citusRisks{}, fmt.Errorf("%w: Citus has distributed or replicated %s, but Quorate's tables must stay on the coordinator: call undistribute_table for each",
-			ErrSchema, strings.Join(spread, ", "))
+			engine.ErrSchema, strings.Join(spread, ", "))
 	}
 	for _, row := range query.RowsOf(results[1]) {
 		hasShards := row.Int(0) == 1

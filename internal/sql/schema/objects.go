@@ -1,23 +1,15 @@
-package store
+package schema
 
 import (
-	"cmp"
-	"context"
-	"errors"
-	"fmt"
 	"slices"
 	"strings"
 
-	"github.com/quorate/quorate/internal/base/retry"
-	"github.com/quorate/quorate/internal/sql/declared"
-	"github.com/quorate/quorate/internal/sql/jobrows"
-	"github.com/quorate/quorate/internal/sql/migration"
 	"github.com/quorate/quorate/store/engine"
 )
 
-// schemaVersion grows when this library changes what it adds to the tables in a
+// Version grows when this library changes what it adds to the tables in a
 // way that older versions of it must not write to.
-const schemaVersion = 8
+const Version = 8
 
 // object is a table, column or index that the store needs, and how to make it.
 // Tables that others made are adopted as they are; what they lack is added.
@@ -41,24 +33,24 @@ var toPostgres = strings.NewReplacer(
 )
 
 // Our commits write what lists need beside the state, together with the version that
-// it is of (see list.go). Services in other languages write only the JSON: where a
+// it is of (see store/list.go). Services in other languages write only the JSON: where a
 // row's version moves without that, a trigger looks into the JSON for them. An index
 // on a column computed from the JSON would cost every commit two passes over the state,
 // the old one and the new one.
 //
 // quorate_moved says when an execution last moved, coarsely, since an index holds it: see
-// summary.go. Each index costs every commit that creates an execution or changes its status,
+// store/summary.go. Each index costs every commit that creates an execution or changes its status,
 // so there are two, and lists work with those.
 //
 // The time of creation tells an execution that was deleted and created again from one
-// that went back (see rollback.go). It is not part of an update, so it costs none.
+// that went back (see store/rollback.go). It is not part of an update, so it costs none.
 //
 // The state is the last column, so that a large one is not in the way of the others.
 //
 // The inbox has partial indexes, so that an event which is handled at once is in one of them
 // only, whose few rows lie together. By it the status of a fleet is found behind a million
 // timers. Whatever stays longer is found by its execution too. PostgreSQL, which serves the
-// largest fleets, also has an index by slot, and the start of a job is found by its id too: see schema_search.go.
+// largest fleets, also has an index by slot, and the start of a job is found by its id too: see search.go.
 //
 // Tables with large rows have a rowid: without one, a row above 1,000 bytes takes a whole page more. The
 // journals and replies of a file from before version 6 have none. They work the same, so they are not copied.
@@ -213,212 +205,4 @@ func objectsFor(d engine.Dialect, all []inDialects) (objects []object) {
 		}
 	}
 	return objects
-}
-
-const (
-	sqlSchemaObjectsPostgres = `SELECT c.relname::text AS name FROM pg_class c WHERE pg_table_is_visible(c.oid)` +
-		` UNION ALL SELECT c.relname||'.'||a.attname FROM pg_class c JOIN pg_attribute a ON a.attrelid=c.oid AND a.attnum>0 AND NOT a.attisdropped` +
-		` WHERE c.relkind IN ('r','p') AND c.relname IN ` + ownTables + ` AND pg_table_is_visible(c.oid)` +
-		` UNION ALL SELECT t.tgname::text FROM pg_trigger t WHERE t.tgrelid IN (to_regclass('executions'),to_regclass('quorate_inbox')) AND NOT t.tgisinternal` +
-		` UNION ALL SELECT p.proname::text FROM pg_proc p WHERE p.proname IN ('quorate_deleted','quorate_drop_stream','quorate_json','quorate_json_type','quorate_micros','quorate_others','quorate_receive','quorate_relabel','quorate_removed','quorate_send','quorate_value') AND pg_function_is_visible(p.oid)` +
-		// A table further down the search_path leaves room for ours in the first schema. Not so on
-		// the default path, where ours would hide it from the application too.
-		` UNION ALL SELECT 'elsewhere:'||c.relname FROM pg_class c JOIN pg_namespace n ON n.oid=c.relnamespace WHERE c.relname IN ` + ownTables +
-		` AND pg_table_is_visible(c.oid) AND n.nspname<>current_schema() AND current_setting('search_path') NOT LIKE '"$user"%'` +
-		` UNION ALL SELECT 'invalid:'||c.relname FROM pg_index i JOIN pg_class c ON c.oid=i.indexrelid WHERE i.indrelid=to_regclass('quorate_inbox') AND NOT i.indisvalid` +
-		// The primary key orders by bytes, if its column does.
-		` UNION ALL SELECT 'executions.quorate_executions_id' FROM pg_attribute a JOIN pg_collation l ON l.oid=a.attcollation` +
-		` WHERE a.attrelid=to_regclass('executions') AND a.attname='id' AND l.collname='C'` +
-		` UNION ALL SELECT 'executions.quorate_executions_id' WHERE to_regclass('quorate_executions_id') IS NOT NULL`
-)
-
-const (
-	// SQLite ignores the case of names. A view or an index can be in a table's way too.
-	sqlSchemaObjects = `SELECT lower(name) AS name FROM sqlite_master WHERE type<>'trigger' OR name LIKE 'quorate%'` +
-		` UNION ALL SELECT lower(m.name||'.'||p.name) FROM sqlite_master m JOIN pragma_table_xinfo(m.name) p WHERE m.type='table' AND lower(m.name) IN ` + ownTables
-	sqlSchemaVersion = `SELECT version AS version FROM quorate_schema WHERE id=1`
-)
-
-// ensureSchema creates what is missing. It reads first, so that a worker that
-// starts beside a thousand others writes nothing when all is there; each
-// statement is idempotent, so that workers that start together do not disturb each
-// other. Afterwards it looks again: others may have made a table meanwhile,
-// without the columns that this one adds.
-func (s *Store) ensureSchema(ctx context.Context) error {
-	const passes = 8
-	tried, defined, repair := false, false, false
-	var marked int64
-	pause := retry.Pauses()
-	for pass := 1; ; pass++ {
-		found, err := s.readCatalog(ctx)
-		if err != nil {
-			return fmt.Errorf("read schema: %w", err)
-		}
-		if pass == 1 { // later the mark may be this process's own, and says nothing of the rows
-			marked = found.markedVersion()
-		}
-		isUnrecorded := found.version == 0
-		if isUnrecorded {
-			found.version = marked
-		}
-		older := found.version < schemaVersion
-		s.searches = found.searches()
-		s.citus = found.citus
-		s.hasKeys = found.has[declared.Keys.List]
-		s.rewrites = found.rewrites(s.traits.Dialect)
-		repair = repair || isUnrecorded || found.needsRepair()
-		ddl := s.changes(found, older && !defined)
-		switch {
-		case found.version > schemaVersion:
-			return fmt.Errorf("%w: version %d was made by a newer release, this one knows up to %d", ErrSchema, found.version, schemaVersion)
-		case found.has["quorate_copy"]:
-			return fmt.Errorf(`%w: a copy into this database is unfinished: run "quorate copy" again`, ErrSchema)
-		case s.mustExist && found.version == 0 && found.has["quorate_schema"]:
-			return fmt.Errorf("%w: the tables have no version, as in a dump of an earlier release's schema: %s", ErrSchema, migrateHint)
-		case s.mustExist && found.version == 0 && s.traits.Dialect == engine.PostgreSQL:
-			// PostgreSQL hides the tables of a schema that is off the path, or that the role may not use.
-			return fmt.Errorf("%w: the database has no executions of Quorate; if they have a schema of their own, put it on the search_path and grant USAGE on it;"+
-				" otherwise, if the database is the right one, %s", ErrSchema, migrateHint)
-		case s.mustExist && found.version == 0:
-			return fmt.Errorf("%w: the database has no executions of Quorate; if it is the right one, %s", ErrSchema, migrateHint)
-		case s.mustExist && (len(found.missing) > 0 || older):
-			return fmt.Errorf("%w: an earlier version of Quorate created the tables, and they have not been upgraded: %s", ErrSchema, migrateHint)
-		case s.mustExist && found.has[movedFunctions]:
-			return fmt.Errorf("%w: %s", errMoved, migrateHint)
-		case s.mustExist, len(ddl) == 0 && !tried && !isUnrecorded && !found.has[upgradeMarker]:
-			return nil
-		case len(ddl) == 0:
-			if err := s.recordVersion(ctx, found, repair); err != nil || !found.has[upgradeMarker] {
-				return err
-			}
-			return s.finishUpgrade(ctx)
-		case pass > passes:
-			return fmt.Errorf("create schema: %w: a schema change is still missing after its statement ran; check for a conflicting object or a concurrent migration: %.80s", ErrSchema, ddl[0])
-		}
-		tried = true
-		if older && found.has[jobrows.ViewName] {
-			if ddl, err = migration.KeepViewTriggers(ctx, s.eng, ddl, viewNames); err != nil {
-				return err
-			}
-		}
-		var refused *engine.StatementError
-		err = s.eng.Define(ctx, ddl)
-		switch {
-		case err == nil:
-			defined = true
-			s.log.Debug("quorate: schema created or completed", "engine", s.traits.Name, "statements", len(ddl))
-		case errors.Is(err, engine.ErrUnauthorized) && found.has[movedFunctions] && !older:
-			return fmt.Errorf("%w: %s: %w", errMoved, migrateHint, err)
-		case pass == passes,
-			errors.Is(err, engine.ErrUnauthorized),
-			!errors.As(err, &refused) && engine.OutcomeOf(err) == engine.NotApplied,
-			!retry.Sleep(ctx, pause.NextBackOff()):
-			return fmt.Errorf("create schema: %w", needsMigration(err))
-		}
-	}
-}
-
-// catalog is what a database has of the schema.
-type catalog struct {
-	has     map[string]bool // by the names of objects
-	missing []object
-	version int64 // on record, 0 if none
-	// searchLater tells that the search indexes do not count as missing.
-	searchLater bool
-	citus       citusRisks
-}
-
-// lacks reports whether an object has to be made. A new table comes with its columns.
-func (c catalog) lacks(o object) bool {
-	table, _, isColumn := strings.Cut(o.name, ".")
-	comesWithTable := isColumn && !c.has[table]
-	putOff := c.searchLater && isSearchIndex(o)
-	return !c.has[o.name] && !comesWithTable && !putOff
-}
-
-// lostTable returns a table that the recorded version has and the database lacks, or "". An empty one in its place would
-// hide the loss of its rows.
-func (c catalog) lostTable(d engine.Dialect) string {
-	version := cmp.Or(c.version, c.markedVersion())
-	if version == 0 || version > schemaVersion {
-		return ""
-	}
-	// The version was read after the names, so only the mark shows that those are from after an upgrade.
-	isCurrent := version == schemaVersion && c.has[versionMark.name]
-	for _, o := range objectsFor(d, tableObjects) {
-		isInEveryVersion := slices.ContainsFunc(required, func(column string) bool { return strings.HasPrefix(column, o.name+".") })
-		if strings.HasPrefix(o.ddl, "CREATE TABLE ") && !c.has[o.name] && (isCurrent || isInEveryVersion) {
-			return o.name
-		}
-	}
-	return ""
-}
-
-// readNames returns those of the objects that are there.
-func (s *Store) readNames(ctx context.Context) (map[string]bool, error) {
-	objects := sqlSchemaObjects + sqlOutdatedSQLite
-	if s.traits.Dialect == engine.PostgreSQL {
-		objects = sqlSchemaObjectsPostgres + sqlMovedFunctions + sqlOutdatedPostgres
-	}
-	results, err := s.ask(ctx, engine.Linearizable, []engine.Statement{{SQL: objects}})
-	if err != nil {
-		return nil, err
-	}
-	rows, err := checkedRows(results[0], "name")
-	there := make(map[string]bool)
-	for _, row := range rows {
-		there[row.Text(0)] = true
-	}
-	return there, err
-}
-
-// readCatalog fails if another application's table is in the way, if one of ours is lost, or if Citus has distributed one.
-func (s *Store) readCatalog(ctx context.Context) (catalog, error) {
-	there, err := s.readNames(ctx)
-	if err != nil {
-		return catalog{}, err
-	}
-	for _, column := range required {
-		if table, name, _ := strings.Cut(column, "."); there[table] && !there[column] {
-			if there["elsewhere:"+table] {
-				delete(there, table)
-				continue
-			}
-			return catalog{}, fmt.Errorf("%w: the table %s is another application's, it has no column %s: use a database or schema of its own", ErrSchema, table, name)
-		}
-	}
-	found := catalog{has: there}
-	if found.citus, err = s.checkCitus(ctx, there); err != nil {
-		return catalog{}, err
-	}
-	if there["quorate_schema"] {
-		if found.version, err = s.readVersion(ctx); err != nil {
-			return catalog{}, err
-		}
-	}
-	if table := found.lostTable(s.traits.Dialect); table != "" {
-		return catalog{}, fmt.Errorf("%w: the table %s is missing: %s", ErrSchema, table, migration.LostTableHint)
-	}
-	if found.searchLater, err = s.leavesSearchIndexes(ctx, found); err != nil {
-		return catalog{}, err
-	}
-	for _, o := range schemaOf(s.traits.Dialect) {
-		if found.lacks(o) {
-			found.missing = append(found.missing, o)
-		}
-	}
-	return found, nil
-}
-
-// readVersion returns the one on record, or 0.
-func (s *Store) readVersion(ctx context.Context) (int64, error) {
-	results, err := s.ask(ctx, engine.Linearizable, []engine.Statement{{SQL: sqlSchemaVersion}})
-	if err != nil || results[0].Len() == 0 {
-		return 0, err
-	}
-	version, ok := results[0].Row(0)[0].Int()
-	if !ok {
-		return 0, fmt.Errorf("%w: version is not a number", ErrSchema)
-	}
-	return version, nil
 }

@@ -1,4 +1,4 @@
-package store
+package schema
 
 import (
 	"fmt"
@@ -7,6 +7,7 @@ import (
 
 	"github.com/quorate/quorate/internal/sql/declared"
 	"github.com/quorate/quorate/internal/sql/migration"
+	"github.com/quorate/quorate/store/engine"
 )
 
 // On PostgreSQL, the functions that use tables name the schemas of those, in their search_path or in their code. After a schema is
@@ -16,7 +17,7 @@ import (
 const movedFunctions = "moved:functions"
 
 // errMoved says why a schema that has all its objects needs a migration.
-var errMoved = fmt.Errorf("%w: its functions look for their tables in another schema, as after the schema was renamed or restored under another name", ErrSchema)
+var errMoved = fmt.Errorf("%w: its functions look for their tables in another schema, as after the schema was renamed or restored under another name", engine.ErrSchema)
 
 // functionPaths has, for each function that runs with its caller's rights, the tables whose schemas are its path.
 // A function with no tables gets the path of the session, which may be "$user" and so cannot be judged.

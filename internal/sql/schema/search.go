@@ -1,4 +1,4 @@
-package store
+package schema
 
 import (
 	"context"
@@ -12,13 +12,14 @@ import (
 	"github.com/quorate/quorate/internal/base/retry"
 	"github.com/quorate/quorate/internal/sql/inboxrow"
 	"github.com/quorate/quorate/internal/sql/jobrows"
+	"github.com/quorate/quorate/internal/sql/query"
 	"github.com/quorate/quorate/store/engine"
 )
 
 // The search indexes mostly serve those who look. Without them lists are slower but right, and the status of a fleet
 // neither counts jobs nor sees what waits behind a backoff. An event that is handled at once is in none of them, unless
 // it is a start or has a priority. Building one reads the whole inbox, so an upgrade does that only if the inbox is small, and otherwise
-// leaves it to [Migrate].
+// leaves it to store.Migrate.
 const (
 	indexAside      = "quorate_inbox_aside"
 	indexTicks      = "quorate_inbox_ticks"
@@ -39,7 +40,7 @@ func searchIndexes(d engine.Dialect) []object {
 		{indexTicks, `CREATE INDEX IF NOT EXISTS ` + indexTicks + ` ON quorate_inbox(due,seq) WHERE ` + inboxrow.SQLTick(d)},
 		{indexStarts, `CREATE INDEX IF NOT EXISTS ` + indexStarts + ` ON quorate_inbox(execution_id) WHERE ` + jobrows.Starts(d)},
 		{indexTouched, `CREATE INDEX IF NOT EXISTS ` + indexTouched + ` ON quorate_inbox(definition_id,` + jobrows.Stage(d) + `,seq) WHERE ` + jobrows.Touched},
-		{indexTried, `CREATE INDEX IF NOT EXISTS ` + indexTried + ` ON quorate_inbox(execution_id) WHERE ` + isTried},
+		{indexTried, `CREATE INDEX IF NOT EXISTS ` + indexTried + ` ON quorate_inbox(execution_id) WHERE ` + jobrows.Tried},
 		{indexDelayed, `CREATE INDEX IF NOT EXISTS ` + indexDelayed + ` ON quorate_inbox(definition_id,due) WHERE ` + jobrows.Delayed},
 		{indexParkedJobs, `CREATE INDEX IF NOT EXISTS ` + indexParkedJobs + ` ON quorate_inbox(definition_id,execution_id) WHERE ` + jobrows.ParkedOfDefinition},
 		{indexPriority, `CREATE INDEX IF NOT EXISTS ` + indexPriority + ` ON quorate_inbox(definition_id,` + inboxrow.SQLPriority(d) + `,` + inboxrow.SQLNotBefore + `,seq)` +
@@ -47,17 +48,12 @@ func searchIndexes(d engine.Dialect) []object {
 	}
 }
 
-// Searches tells what the indexes of the inbox could find when the store was opened.
-func (b bridge) Searches() searches { return b.s.searches }
-
-const isTried = jobrows.Tried
-
 func isSearchIndex(o object) bool {
 	return slices.Contains([]string{indexAside, indexTicks, indexStarts, indexTouched, indexTried, indexDelayed, indexParkedJobs, indexPriority}, o.name)
 }
 
-// searches tells what the indexes that are there can find.
-type searches struct {
+// Searches tells what the indexes that are there can find.
+type Searches struct {
 	Lists bool // queued executions and schedules, behind any number of timers
 	Jobs  bool // jobs by id and by state, and the events that wait for another attempt
 
@@ -66,12 +62,12 @@ type searches struct {
 }
 
 // UrgentJobs reports whether jobs with a priority can pass a backlog.
-func (s searches) UrgentJobs() bool { return s.Priorities && s.Jobs }
+func (s Searches) UrgentJobs() bool { return s.Priorities && s.Jobs }
 
-func (s searches) areComplete() bool { return s.Lists && s.Jobs && s.ByDefinition && s.Priorities }
+func (s Searches) areComplete() bool { return s.Lists && s.Jobs && s.ByDefinition && s.Priorities }
 
 // consequence tells an operator what the missing ones mean.
-func (s searches) consequence() string {
+func (s Searches) consequence() string {
 	const noPassing = "a job with a priority does not pass a backlog that has not been read"
 	if s.Lists && s.Jobs {
 		return "counts of queued jobs may be too low, and " + noPassing
@@ -88,8 +84,8 @@ var sqlLargeInbox = [...]string{
 // hasValid reports whether an index can be used. On PostgreSQL one is invalid until its build has finished.
 func (c catalog) hasValid(index string) bool { return c.has[index] && !c.has["invalid:"+index] }
 
-func (c catalog) searches() searches {
-	return searches{
+func (c catalog) searches() Searches {
+	return Searches{
 		Lists: c.hasValid(indexAside) && c.hasValid(indexTicks),
 		Jobs:  c.hasValid(indexStarts) && c.hasValid(indexTouched) && c.hasValid(indexTried),
 
@@ -98,37 +94,37 @@ func (c catalog) searches() searches {
 	}
 }
 
-// leavesSearchIndexes reports whether those that are missing are left to [Migrate].
-func (s *Store) leavesSearchIndexes(ctx context.Context, c catalog) (bool, error) {
+// leavesSearchIndexes reports whether those that are missing are left to store.Migrate.
+func (m *Migrator) leavesSearchIndexes(ctx context.Context, c catalog) (bool, error) {
 	if !c.has["quorate_inbox"] || c.searches().areComplete() {
 		return false, nil
 	} else if c.version >= searchVersion {
 		return true, nil
 	}
-	results, err := s.ask(ctx, engine.Linearizable, []engine.Statement{{SQL: sqlLargeInbox[s.traits.Dialect]}})
+	results, err := m.Query(ctx, engine.Linearizable, []engine.Statement{{SQL: sqlLargeInbox[m.dialect()]}})
 	return err == nil && results[0].Len() > 0, err
 }
 
 // buildSearchIndexes makes those that are missing or invalid.
-func (s *Store) buildSearchIndexes(ctx context.Context) error {
+func (m *Migrator) buildSearchIndexes(ctx context.Context) error {
 	const attempts = 8
 	for tried := 0; ; {
-		found, err := s.readCatalog(ctx)
+		found, err := m.readCatalog(ctx)
 		if err != nil || found.searches().areComplete() {
 			return err
 		}
-		all := searchIndexes(s.traits.Dialect)
-		ddl, err := s.planBuild(ctx, all[slices.IndexFunc(all, func(o object) bool { return !found.hasValid(o.name) })])
+		all := searchIndexes(m.dialect())
+		ddl, err := m.planBuild(ctx, all[slices.IndexFunc(all, func(o object) bool { return !found.hasValid(o.name) })])
 		if err != nil {
 			return err
 		}
 		if ddl != "" {
 			tried++
 			if tried > attempts {
-				return fmt.Errorf("%w: a schema change is still missing after its statement ran; check for a conflicting object or a concurrent migration: %.80s", ErrSchema, ddl)
+				return fmt.Errorf("%w: a schema change is still missing after its statement ran; check for a conflicting object or a concurrent migration: %.80s", engine.ErrSchema, ddl)
 			}
 			// Two builds that begin together wait for each other, until the server ends one.
-			if err = s.eng.Define(ctx, []string{ddl}); err == nil {
+			if err = m.Engine.Define(ctx, []string{ddl}); err == nil {
 				continue
 			} else if tried == attempts || !errors.Is(err, engine.ErrLocked) {
 				return needsMigration(err)
@@ -141,20 +137,20 @@ func (s *Store) buildSearchIndexes(ctx context.Context) error {
 }
 
 // planBuild returns the next statement on the way to an index, or "" while another process builds one.
-func (s *Store) planBuild(ctx context.Context, index object) (string, error) {
-	if s.traits.Dialect != engine.PostgreSQL {
+func (m *Migrator) planBuild(ctx context.Context, index object) (string, error) {
+	if m.dialect() != engine.PostgreSQL {
 		return index.ddl, nil
 	}
 	// The statement names the schema, since behind a pooler the search_path holds only within a transaction.
-	results, err := s.ask(ctx, engine.Linearizable, []engine.Statement{{SQL: `SELECT relnamespace::regnamespace::text AS schema,` +
+	results, err := m.Query(ctx, engine.Linearizable, []engine.Statement{{SQL: `SELECT relnamespace::regnamespace::text AS schema,` +
 		`(SELECT count(*) FROM pg_index WHERE indexrelid=to_regclass('` + index.name + `') AND NOT indisvalid) AS invalid FROM pg_class c` +
 		` WHERE oid='quorate_inbox'::regclass AND NOT EXISTS(SELECT 1 FROM pg_stat_progress_create_index WHERE relid=c.oid AND datname=current_database())`}})
 	if err != nil || results[0].Len() == 0 {
 		return "", err
 	}
-	row := results[0].Fields(0, 2)
-	schema, _ := row[0].Bytes()
-	if intOf(row[1]) > 0 { // left by a build that was interrupted
+	row := query.FirstOf(results[0])
+	schema := row.Text(0)
+	if row.Int(1) > 0 { // left by a build that was interrupted
 		return `DROP INDEX CONCURRENTLY IF EXISTS ` + schema + `.` + index.name, nil
 	}
 	return strings.NewReplacer("CREATE INDEX ", "CREATE INDEX CONCURRENTLY ", " ON ", " ON "+schema+".").Replace(index.ddl), nil

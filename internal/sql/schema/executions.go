@@ -1,4 +1,4 @@
-package store
+package schema
 
 // The triggers on executions fill in Quorate's columns and labels from the JSON that another
 // service writes. They are the same on all engines:

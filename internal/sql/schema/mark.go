@@ -1,12 +1,10 @@
-package store
+package schema
 
 import (
 	"context"
 	"fmt"
 	"strconv"
 	"strings"
-
-	"github.com/quorate/quorate/store/engine"
 )
 
 // A dump of the schema alone lacks the row with the version. So the version is also in the name of an index, which is
@@ -14,7 +12,7 @@ import (
 
 const markPrefix = "quorate_schema_v"
 
-var versionMark = markOf(schemaVersion)
+var versionMark = markOf(Version)
 
 func markOf(version int) object {
 	name := markPrefix + strconv.Itoa(version)
@@ -32,18 +30,15 @@ func (c catalog) markedVersion() (highest int64) {
 	return highest
 }
 
-// recordMarkedVersion gives such a dump the rows with its versions, which [MigrateDown] has to find.
-func recordMarkedVersion(ctx context.Context, eng engine.Engine) error {
-	s := Store{eng: eng, traits: eng.Traits()}
-	there, err := s.readNames(ctx)
+// IsOnlyMarked reports whether the database is such a dump, which has the mark but no version on record.
+func (m *Migrator) IsOnlyMarked(ctx context.Context) (bool, error) {
+	there, err := m.readNames(ctx)
 	if err != nil {
-		return fmt.Errorf("read schema: %w", err)
+		return false, fmt.Errorf("read schema: %w", err)
 	}
 	if (catalog{has: there}).markedVersion() == 0 {
-		return nil
+		return false, nil
 	}
-	if version, err := s.readVersion(ctx); version > 0 || err != nil {
-		return err
-	}
-	return Migrate(ctx, eng)
+	version, err := m.readVersion(ctx)
+	return err == nil && version == 0, err
 }

@@ -1,4 +1,4 @@
-package store
+package schema
 
 import (
 	"context"
@@ -44,38 +44,38 @@ const upgradeMarker = "quorate_upgrading"
 
 // changes returns the statements that complete the schema. For an upgrade they also replace
 // the triggers, functions and views, since a name does not tell which version made one.
-func (s *Store) changes(found catalog, upgrade bool) []string {
+func (c catalog) changes(traits engine.Traits, upgrade bool) []string {
 	var ddl []string
-	if upgrade && found.has[columnOfVersion1] {
-		ddl = slices.Clone(dropOutdated[s.traits.Dialect])
+	if upgrade && c.has[columnOfVersion1] {
+		ddl = slices.Clone(dropOutdated[traits.Dialect])
 	}
-	if upgrade && found.version > 0 && found.version < repairedVersion {
+	if upgrade && c.version > 0 && c.version < repairedVersion {
 		ddl = append(ddl, `CREATE TABLE IF NOT EXISTS `+upgradeMarker+`(id INTEGER)`)
 	}
-	stamps := nature.IsEmbedded(s.traits)
-	objects := schemaOf(s.traits.Dialect)
+	stamps := nature.IsEmbedded(traits)
+	objects := schemaOf(traits.Dialect)
 	if stamps {
 		objects = append(slices.Clone(objects), stampTrigger)
-	} else if found.has[stampTrigger.name] { // a file was loaded into a cluster
+	} else if c.has[stampTrigger.name] { // a file was loaded into a cluster
 		ddl = append(ddl, `DROP TRIGGER IF EXISTS `+stampTrigger.name)
 	}
-	joinsTables := s.traits.Dialect == engine.PostgreSQL && found.has["quorate_inbox"]
+	joinsTables := traits.Dialect == engine.PostgreSQL && c.has["quorate_inbox"]
 	var added []string
 	for _, o := range objects {
 		switch {
-		case found.lacks(o) && joinsTables && o.standsAlone():
+		case c.lacks(o) && joinsTables && o.standsAlone():
 			ddl = append(ddl, inPlace(o))
 			added = append(added, o.name)
-		case found.lacks(o):
+		case c.lacks(o):
 			ddl = append(ddl, o.ddl)
 		case upgrade && o.isReplaceable():
-			ddl = append(ddl, replace(s.traits.Dialect, o)...)
+			ddl = append(ddl, replace(traits.Dialect, o)...)
 		}
 	}
 	if len(added) > 0 {
 		ddl = append(ddl, migration.SettleRights(added)...)
 	}
-	if found.has[movedFunctions] && !upgrade {
+	if c.has[movedFunctions] && !upgrade {
 		ddl = append(ddl, mendFunctions()...)
 	}
 	return ddl
@@ -94,9 +94,9 @@ const (
 
 // repairs returns the statements that bring rows up to date which were written before the
 // triggers of this version were there.
-func (s *Store) repairs(found catalog) []engine.Statement {
-	unless := engine.Int(schemaVersion)
-	if found.version == schemaVersion {
+func (m *Migrator) repairs(found catalog) []engine.Statement {
+	unless := engine.Int(Version)
+	if found.version == Version {
 		unless = engine.Int(math.MaxInt64) // something was missing
 	}
 	var stmts []engine.Statement
@@ -110,21 +110,21 @@ func (s *Store) repairs(found catalog) []engine.Statement {
 	if found.version < 3 {
 		add(relist + ` WHERE true`)
 		// Quorate kept no times then, so its executions count as moving now.
-		add(`UPDATE executions SET quorate_moved=?2 WHERE quorate_moved=0 AND commit_token<>''`, engine.Int(clock.Now(s.eng).UnixMicro()))
+		add(`UPDATE executions SET quorate_moved=?2 WHERE quorate_moved=0 AND commit_token<>''`, engine.Int(clock.Now(m.Engine).UnixMicro()))
 	} else {
 		add(relist + `,quorate_created=0 WHERE quorate_created<>0 AND quorate_created` + isMisread)
 		add(relist + `,quorate_moved=0 WHERE (quorate_listed<>version OR commit_token='' OR quorate_moved` + isMisread + `)`)
-		if found.has[columnOfVersion1] && s.traits.Dialect == engine.PostgreSQL {
+		if found.has[columnOfVersion1] && m.dialect() == engine.PostgreSQL {
 			// The old triggers kept version 3 from listing what it had not written itself.
 			add(relist + `,quorate_moved=CASE WHEN quorate_list='' OR rtrim(quorate_list,'+')=quorate_json(data,'status') THEN quorate_moved ELSE 0 END WHERE true`)
 		}
 	}
 	const foreign = `slot<0 AND parked=0 AND due NOT IN (1,2)`
-	if s.traits.Dialect == engine.SQLite {
+	if m.dialect() == engine.SQLite {
 		add(convertEvents + foreign)
 	}
 	add(parkEvents + foreign)
-	add(`UPDATE quorate_inbox SET arrived=?2 WHERE arrived=0 AND `+foreign, engine.Int(clock.Now(s.eng).UnixMilli()))
+	add(`UPDATE quorate_inbox SET arrived=?2 WHERE arrived=0 AND `+foreign, engine.Int(clock.Now(m.Engine).UnixMilli()))
 	return stmts
 }
 
@@ -136,13 +136,13 @@ func (c catalog) needsRepair() bool {
 }
 
 // recordVersion stores the version of the schema, and may repair the rows in the same transaction.
-func (s *Store) recordVersion(ctx context.Context, found catalog, repair bool) error {
-	stmts := []engine.Statement{{SQL: sqlSchemaRecord, Args: []engine.Value{engine.Int(schemaVersion)}}}
+func (m *Migrator) recordVersion(ctx context.Context, found catalog, repair bool) error {
+	stmts := []engine.Statement{{SQL: sqlSchemaRecord, Args: []engine.Value{engine.Int(Version)}}}
 	if repair {
-		stmts = append(s.repairs(found), stmts...)
+		stmts = append(m.repairs(found), stmts...)
 	}
 	for pause := retry.Pauses(); ; {
-		_, err := s.eng.Exec(enginectx.ByIndex.Mark(ctx), stmts)
+		_, err := m.Engine.Exec(enginectx.ByIndex.Mark(ctx), stmts)
 		if err == nil {
 			return nil
 		}
@@ -152,55 +152,21 @@ func (s *Store) recordVersion(ctx context.Context, found catalog, repair bool) e
 	}
 }
 
-const migrateHint = migration.Hint
-
 // needsMigration says what to do if a change of the schema was refused for lack of rights.
 func needsMigration(err error) error {
 	if errors.Is(err, engine.ErrUnauthorized) {
-		return fmt.Errorf("%w: %s: %w", ErrSchema, migrateHint, err)
+		return fmt.Errorf("%w: %s: %w", engine.ErrSchema, migration.Hint, err)
 	}
 	return err
 }
 
-func (s *Store) finishUpgrade(ctx context.Context) error {
-	err := s.groupErrors(ctx)
+func (m *Migrator) finishUpgrade(ctx context.Context) error {
+	err := m.GroupErrors(ctx)
 	if err == nil {
-		err = s.eng.Define(ctx, []string{`DROP TABLE IF EXISTS ` + upgradeMarker})
+		err = m.Engine.Define(ctx, []string{`DROP TABLE IF EXISTS ` + upgradeMarker})
 	}
 	if err != nil {
 		return fmt.Errorf("finish the upgrade: %w", needsMigration(err))
 	}
 	return nil
-}
-
-// groupErrors gives the executions that an upgrade has listed the error labels that a commit
-// would give them. Triggers cannot compute an [ErrorGroup], so they store the text itself.
-func (s *Store) groupErrors(ctx context.Context) error {
-	const (
-		page    = `SELECT DISTINCT value AS value FROM quorate_labels WHERE name='` + labelError + `' AND value>? ORDER BY value LIMIT 500`
-		regroup = `UPDATE quorate_labels SET value=? WHERE name='` + labelError + `' AND value=?`
-	)
-	for after := ""; ; {
-		results, err := s.query(ctx, Linearizable, []engine.Statement{{SQL: page, Args: []engine.Value{engine.Text(after)}}})
-		if err != nil {
-			return err
-		}
-		var stmts []engine.Statement
-		last := after
-		for i := range results[0].Len() {
-			if text, ok := results[0].Fields(i, 1)[0].Text(); ok && isPortable(text) {
-				last = text
-				if ErrorGroup(text) != text {
-					stmts = append(stmts, engine.Statement{SQL: regroup, Args: []engine.Value{engine.Text(ErrorGroup(text)), engine.Text(text)}})
-				}
-			}
-		}
-		if len(stmts) > 0 {
-			_, err = s.exec(ctx, stmts)
-		}
-		if err != nil || last <= after {
-			return err
-		}
-		after = last
-	}
 }

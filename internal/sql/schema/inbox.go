@@ -1,4 +1,4 @@
-package store
+package schema
 
 import "github.com/quorate/quorate/internal/sql/migration"
 

@@ -122,7 +122,7 @@ func EnqueueTo[In, Out any](ctx context.Context, m *Method[In, Out], in In, opts
 func (a *address) enqueueTo(ctx context.Context, in any, opts []SendOption) (Receipt, error) {
 	call := invoke.CallOf(ctx)
 	// Work that release 0.13 has stored passes its tenant on only here.
-	if call != nil && call.Tenant.Prefix != "" {
+	if call != nil && call.Tenant.Prefix != "" && call.Tenant.Origin == "" {
 		inherit := func(s *sending) { s.tenant = record.Tenant{Prefix: call.Tenant.Prefix, Origin: record.Inherited} }
 		opts = append([]SendOption{inherit}, opts...)
 	}
@@ -152,6 +152,9 @@ func (a *address) newEnqueuing(ctx context.Context, in any, opts []SendOption) (
 		return s, &store.InvalidError{Field: "Unique", Reason: "merges the sends to one id, and Enqueue makes a new id each time; add For, or use Once"}
 	}
 	a.Fleet.addPrefix(ctx, &s)
+	if err := s.checkScope(); err != nil {
+		return s, err
+	}
 	if s.subject != "" {
 		err = cmp.Or(a.Fleet.markIfSuccessor(ctx, &s), a.Fleet.claimSubject(ctx, &s))
 	} else if s.At.IsZero() {

@@ -6,6 +6,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/erasure"
 	"github.com/quorate/quorate/actor/fleet/internal/executor/invoke"
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
+	"github.com/quorate/quorate/actor/fleet/internal/rules/fault"
 	"github.com/quorate/quorate/internal/base/names"
 	"github.com/quorate/quorate/store"
 )
@@ -18,17 +19,22 @@ import (
 // [Once] keys and [For] subjects are scoped to the prefix, so two tenants can use the same ones.
 //
 // The tenant passes to all that its work starts, at any depth, as if each call had the same Under. That covers all forms of
-// Enqueue, [EnqueueTo] and children. Work at an id that you choose keeps that id. It has the tenant if it is a child, or if
-// the id begins with the prefix. Pass another Under to replace the tenant, or Under("") for work that belongs to none.
+// Enqueue, [EnqueueTo] and children. Pass another Under to replace the tenant, or Under("") for work that belongs to none.
+//
+// Work at an id that you choose keeps that id. It has its sender's tenant if it is a child, or if the id begins with the
+// prefix. Another sender could start the same work without a tenant. So wherever that work, or any work that inherits from it,
+// enqueues with Once or For, name the scope with Under. Otherwise the call fails, and its error parks the job or run.
 //
 // Work without a tenant passes on its own id up to the last slash among the first 256 bytes, but only to generated ids.
 // So the handler of "acme/17" enqueues under "acme/", while its Once keys and subjects have no prefix.
 //
-// Work that release 0.13 has stored, and its children, scope only the subjects of EnqueueTo to their tenant.
+// Work that release 0.13 has stored, and its children, scope only the subjects of EnqueueTo to their tenant. Work that 0.14
+// has sent to a chosen id uses its sender's tenant as the scope.
 //
 // The error matches [store.ErrInvalid] in these cases:
 //
 //   - The prefix is not empty, and the caller supplies the id, as with [Method.Send]. Use Enqueue with For instead.
+//   - Under is missing where the scope of Once or For would depend on the sender.
 //   - The prefix is not valid text.
 //   - The prefix is so long that the id would exceed the maximum length (see [store.Limits]). A generated id needs 32
 //     more bytes.
@@ -65,6 +71,20 @@ func (f *Fleet) addPrefix(ctx context.Context, s *sending) {
 		record.SetTenant(&s.Event, s.tenant)
 		f.warnOfOpenPrefix(s)
 	}
+}
+
+var errScopeOfSender = &store.InvalidError{
+	Field:  "Once or For",
+	Reason: `would have a scope that depends on who has started the work at a chosen id; add Under with the tenant's prefix, or Under("") for none`,
+}
+
+// checkScope refuses a key or subject whose scope another sender of the calling work would not have passed on.
+func (s *sending) checkScope() error {
+	isScoped := s.once != "" || s.subject != ""
+	if isScoped && s.tenant.IsOfSender {
+		return fault.BadValue(errScopeOfSender)
+	}
+	return nil
 }
 
 // useGivenID refuses the options that do not go with an id of the caller's, and passes on the tenant of ctx.

@@ -36,10 +36,15 @@ func (s *Step) childID(start *store.Event) string {
 func (s *Step) startChild(definition, id string, p record.Parent, e store.Event) {
 	s.Check(record.NameParent(&e, p))
 	s.Check(record.SetSendersParent(&e, s.chosenBy()))
-	record.SetTenant(&e, record.TenantOf(s.Commit.Execution))
+	isChosen := p.Token != ""
+	tenant := record.TenantOf(s.Commit.Execution)
+	if isChosen {
+		tenant = tenant.ForChosenChild()
+	}
+	record.SetTenant(&e, tenant)
 	start := store.Send{DefinitionID: definition, ExecutionID: id, Event: e}
 	s.addChild(start, p)
-	s.logRequest(requestlog.Request{Kind: requestlog.Child, Event: requestlog.EventOf(start), Chosen: p.Token != ""})
+	s.logRequest(requestlog.Request{Kind: requestlog.Child, Event: requestlog.EventOf(start), Chosen: isChosen})
 }
 
 // addChild sends a start that names its parent.

@@ -163,7 +163,7 @@ func (w *work) enqueueRerun(ctx context.Context, job joblist.Row) error {
 	if err != nil {
 		return err
 	}
-	record.SetTenant(&start, record.Tenant{Prefix: job.Prefix, Origin: record.Inherited})
+	record.SetTenant(&start, record.Tenant{Prefix: job.Prefix, Origin: record.Inherited, IsOfSender: job.IsPrefixOfSender})
 	send := store.Send{DefinitionID: job.Definition, ExecutionID: idOfRerun(job), Event: start, At: dueTimeOfRerun(job)}
 	return overtime.Submit(ctx, func() *actor.DoneFuture { return w.Mender.Store.SendOnce(ctx, record.RerunIn(&start), send) })
 }

@@ -4,6 +4,7 @@ package jobaction_test
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -18,6 +19,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
 	"github.com/quorate/quorate/internal/sql/jobrows"
 	"github.com/quorate/quorate/internal/testing/testkit"
+	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -177,5 +179,29 @@ func TestRerunKeepsTheSubject(t *testing.T) {
 			}
 		}
 		r.wantRows("quorate_inbox WHERE event LIKE '%quorate_prefix%'", 4)
+	})
+}
+
+func TestRerunMustStillNameTheScopeThatItsSenderGave(t *testing.T) {
+	onEachEngine(t, func(t *testing.T, r *rig) {
+		var refusals harness.Lines
+		order := fleet.Job(r.worker, "order", func(ctx context.Context, in string) (string, error) {
+			if _, err := r.mail.Enqueue(ctx, in, fleet.Once("order-7")).Await(ctx); errors.Is(err, store.ErrInvalid) {
+				refusals.Add(in)
+			}
+			return "", nil
+		}, fleet.WithHistory(20))
+		outer := fleet.Job(r.worker, "outer", func(ctx context.Context, in string) (string, error) {
+			return "", fleet.SendTo(ctx, order, "acme/order/7", in)
+		})
+		r.run()
+		for _, in := range []string{"earlier", "latest"} {
+			r.enqueue(outer, in)
+			settle()
+		}
+		for _, in := range []string{"latest", "earlier"} {
+			r.wantOutcome(r.on(jobaction.Rerun, joblist.Query{IDs: []string{"acme/order/7"}, Search: in}), 1)
+		}
+		refusals.Want(t, "earlier", "latest", "latest", "earlier")
 	})
 }

@@ -52,6 +52,8 @@ type Row struct {
 	Waiters []string
 	// Prefix is the tenant under which it was enqueued, or "" if there is none or that is not known.
 	Prefix string
+	// IsPrefixOfSender is [record.Tenant.IsOfSender] for a finished job.
+	IsPrefixOfSender bool
 	// Record is the stored record of a finished job, or nil. Its input is not filtered by [Query.Show], and must not be
 	// displayed.
 	Record *record.Job
@@ -95,6 +97,7 @@ func rowOf(it *tables.JobRow) (Row, bool) {
 	row.Output, row.Result = row.Result, nil
 	row.Rank, row.Parent = it.Rank(), x.ParentID
 	row.Waiters, row.Prefix, row.failure = record.WaitersOf(x), record.PrefixOf(x), x.Error
+	row.IsPrefixOfSender = record.TenantOf(x).IsOfSender
 	if isKept {
 		row.Record, row.RerunOf = &job, job.RerunOf()
 	}

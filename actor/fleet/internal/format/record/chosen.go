@@ -92,6 +92,7 @@ func WithoutParent(x *store.Execution) *store.Execution {
 	x.History.Delete(SendersParentKey)
 	x.History.Delete(prefixKey)
 	x.History.Delete(originKey)
+	x.History.Delete(senderKey)
 	x.History.Delete(parentNotifiedKey)
 	return x
 }

@@ -54,8 +54,12 @@ func RowOfJob(x *store.Execution, history int) *plan.EarlierJob {
 		failure = string(jsontext.AppendQuoted(nil, x.Error))
 	}
 	kept := `"` + jobKey + `":` + job.Raw()
-	if prefix := PrefixOf(x); prefix != "" { // A rerun needs the tenant.
-		kept += `,"` + prefixKey + `":` + string(jsontext.AppendQuoted(nil, prefix))
+	tenant := TenantOf(x) // A rerun needs it.
+	if tenant.Prefix != "" {
+		kept += `,"` + prefixKey + `":` + string(jsontext.AppendQuoted(nil, tenant.Prefix))
+	}
+	if tenant.IsOfSender {
+		kept += `,"` + senderKey + `":true`
 	}
 	row.Data = `{"status":"` + string(x.Status) + `","error":` + failure + `,"context":` + x.Context.Raw() + `,"history":{` + kept + `}}`
 	return row

@@ -10,11 +10,12 @@ import (
 )
 
 // Work that was enqueued under a prefix stores it, since the prefix is also the scope of subjects and keys. Releases up
-// to 0.6 did not write the prefix, and releases up to 0.13 did not write its origin.
+// to 0.6 did not write the prefix, releases up to 0.13 did not write its origin, and 0.14 did not mark a sender's tenant.
 
 const (
 	prefixKey = inboxrow.PrefixKey
 	originKey = "quorate_prefix_origin"
+	senderKey = "quorate_prefix_of_sender"
 )
 
 // Tenant is the prefix of fleet.Under, as a start and its execution store it. It is zero for work without one.
@@ -23,6 +24,9 @@ type Tenant struct {
 	// Origin is empty if release 0.13 or earlier has stored the work. Its earlier attempts may have used keys and subjects
 	// outside the tenant, so its later ones must do the same.
 	Origin Origin
+	// IsOfSender is true if the tenant has passed through an id that the program chose. Another sender could have started
+	// the same work without it, so it is no scope for keys and subjects.
+	IsOfSender bool
 }
 
 // Origin is how work came by its prefix.
@@ -39,7 +43,8 @@ func (t Tenant) ForNewID() Tenant {
 	if t.Origin == "" {
 		return Tenant{}
 	}
-	return Tenant{t.Prefix, Inherited}
+	t.Origin = Inherited
+	return t
 }
 
 // ForChosenID returns the tenant of the work that t's work starts at an id of the program's. An id outside the prefix may be
@@ -48,7 +53,13 @@ func (t Tenant) ForChosenID(id string) Tenant {
 	if t.Origin == "" || !strings.HasPrefix(id, t.Prefix) {
 		return Tenant{}
 	}
-	return Tenant{t.Prefix, Named}
+	return Tenant{Prefix: t.Prefix, Origin: Named, IsOfSender: true}
+}
+
+// ForChosenChild returns the tenant of a child that t's work spawns at an id of the program's.
+func (t Tenant) ForChosenChild() Tenant {
+	t.IsOfSender = t.Origin != ""
+	return t
 }
 
 func (t Tenant) putInto(o *store.Object) {
@@ -59,6 +70,9 @@ func (t Tenant) putInto(o *store.Object) {
 	if t.Origin != "" {
 		_ = o.Set(originKey, t.Origin)
 	}
+	if t.IsOfSender {
+		_ = o.Set(senderKey, true)
+	}
 }
 
 func tenantIn(o store.Object) Tenant {
@@ -66,7 +80,7 @@ func tenantIn(o store.Object) Tenant {
 	if prefix == "" {
 		return Tenant{}
 	}
-	return Tenant{prefix, get[Origin](o, originKey)}
+	return Tenant{Prefix: prefix, Origin: get[Origin](o, originKey), IsOfSender: o.Has(senderKey)}
 }
 
 // maxImpliedPrefix leaves room for the rest of an id.

@@ -46,9 +46,9 @@ func Permanent(err error) error {
 	return permanent{err}
 }
 
-// BadValue is [Permanent] for an input or checkpoint that cannot be decoded, a result that cannot be encoded, or a prefix
-// that its caller must not erase. Unlike an error that the application returns, it says nothing about the work, and another
-// program may succeed.
+// BadValue is [Permanent] for an input or checkpoint that cannot be decoded, a result that cannot be encoded, a prefix
+// that its caller must not erase, or a scope that its caller must name. Unlike an error that the application returns, it says
+// nothing about the work, and another program may succeed.
 func BadValue(err error) error { return permanent{badValue{err}} }
 
 // IsBadValue reports whether an error is marked by [BadValue].

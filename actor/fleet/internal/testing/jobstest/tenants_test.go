@@ -5,7 +5,6 @@ package jobstest
 import (
 	"context"
 	"errors"
-	"path"
 	"strings"
 	"sync/atomic"
 	"testing"
@@ -31,36 +30,21 @@ func defineInvoice(f *fleettest.Fleet, mail *postman, opts ...fleet.SendOption) 
 	})
 }
 
-func TestTenantScopesAllThatItsWorkStarts(t *testing.T) {
-	type invoices = *fleet.Method[none, none]
-	idBeside := func(id string) string { return path.Dir(id) + "/invoice" }
-	byJob := func(start func(context.Context, invoices) error) func(*fleet.Fleet, invoices) {
-		return func(f *fleet.Fleet, m invoices) {
-			harness.PlainJob(f, "outer", func(ctx context.Context, _ none) error { return start(ctx, m) })
-		}
+type invoices = *fleet.Method[none, none]
+
+// byJob returns what defines the job "outer", which starts an invoice.
+func byJob(start func(context.Context, invoices) error) func(*fleet.Fleet, invoices) {
+	return func(f *fleet.Fleet, m invoices) {
+		harness.PlainJob(f, "outer", func(ctx context.Context, _ none) error { return start(ctx, m) })
 	}
+}
+
+func TestTenantScopesAllThatItsWorkEnqueues(t *testing.T) {
 	for name, define := range map[string]func(*fleet.Fleet, invoices){
 		"Enqueue":   byJob(func(ctx context.Context, m invoices) error { return errorOf(m.Enqueue(ctx, none{}).Await(ctx)) }),
 		"EnqueueTo": byJob(func(ctx context.Context, m invoices) error { return errorOf(fleet.EnqueueTo(ctx, m, none{})) }),
-		"Send": byJob(func(ctx context.Context, m invoices) error {
-			return errorOf(m.Send(ctx, idBeside(fleet.Current(ctx).ID), none{}).Await(ctx))
-		}),
-		"SendTo": byJob(func(ctx context.Context, m invoices) error {
-			return fleet.SendTo(ctx, m, idBeside(fleet.Current(ctx).ID), none{})
-		}),
-		"Step.Send": func(f *fleet.Fleet, _ invoices) {
-			fleet.On(fleet.Define[none](f, "outer"), fleet.Start, func(_ context.Context, s *fleet.Step[none], _ none) error {
-				s.Send("invoice", idBeside(s.ID), fleet.Start, nil)
-				return nil
-			})
-		},
 		"Spawn": func(f *fleet.Fleet, m invoices) {
 			flow.Define(f, "outer", func(r *flow.Run, _ none) (none, error) { return flow.Spawn(r, "child", m, none{}).Await() })
-		},
-		"Call": func(f *fleet.Fleet, m invoices) {
-			flow.Define(f, "outer", func(r *flow.Run, _ none) (none, error) {
-				return flow.Call(r, "call", m, idBeside(r.ID()), none{}).Await()
-			})
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -79,6 +63,130 @@ func TestTenantScopesAllThatItsWorkStarts(t *testing.T) {
 			})
 		})
 	}
+}
+
+const orderID = "acme/order/7"
+
+// startsOfOrder are the ways in which a tenant's work "outer" starts other work at orderID.
+var startsOfOrder = map[string]func(*fleet.Fleet, invoices){
+	"Send":   byJob(func(ctx context.Context, m invoices) error { return errorOf(m.Send(ctx, orderID, none{}).Await(ctx)) }),
+	"SendTo": byJob(func(ctx context.Context, m invoices) error { return fleet.SendTo(ctx, m, orderID, none{}) }),
+	"Step.Send": func(f *fleet.Fleet, _ invoices) {
+		fleet.On(fleet.Define[none](f, "outer"), fleet.Start, func(_ context.Context, s *fleet.Step[none], _ none) error {
+			s.Send("order", orderID, fleet.Start, nil)
+			return nil
+		})
+	},
+	"Call": func(f *fleet.Fleet, m invoices) {
+		flow.Define(f, "outer", func(r *flow.Run, _ none) (none, error) { return flow.Call(r, "call", m, orderID, none{}).Await() })
+	},
+	"SpawnAs": func(f *fleet.Fleet, m invoices) {
+		flow.Define(f, "outer", func(r *flow.Run, _ none) (none, error) { return flow.SpawnAs(r, "child", m, orderID, none{}).Await() })
+	},
+}
+
+// sendOrderTwice starts the order from outside any tenant, and then from the work of acme.
+func sendOrderTwice(t *testing.T, f *fleettest.Fleet, order invoices) {
+	harness.SendJob(t, order, orderID, none{})
+	f.Advance(time.Second)
+	outer := fleet.NewMethod[none, none](f.Fleet, "outer", fleet.Start)
+	must(t, errorOf(outer.Enqueue(t.Context(), none{}, fleet.Under("acme/")).Await(t.Context())))
+	f.Advance(2 * time.Minute)
+}
+
+// wantScopeRefused checks that one job is parked for want of Under, and erases it.
+func wantScopeRefused(t *testing.T, f *fleettest.Fleet) {
+	t.Helper()
+	parked, err := f.Parked(t.Context(), 0, 0)
+	must(t, err)
+	if len(parked) != 1 || !strings.Contains(parked[0].Error, "add Under") {
+		t.Errorf("parked: %v, want one job that asks for Under", parked)
+	}
+	must(t, errorOf(f.ErasePrefix(t.Context(), "acme/")))
+}
+
+func TestScopeThatDependsOnTheSenderIsRefused(t *testing.T) {
+	for name, define := range startsOfOrder {
+		t.Run(name, func(t *testing.T) {
+			calmFleets(t, func(t *testing.T, f *fleettest.Fleet) {
+				mail := newPostman(f)
+				order := harness.PlainJob(f.Fleet, "order", func(ctx context.Context, _ none) error { return mail.enqueue(ctx, fleet.Once("order-7")) })
+				define(f.Fleet, order)
+				sendOrderTwice(t, f, order)
+				mail.want(t, 1, "the key is the same")
+				wantScopeRefused(t, f)
+			})
+		})
+	}
+}
+
+func TestNamedScopeHoldsForEverySender(t *testing.T) {
+	for name, define := range startsOfOrder {
+		t.Run(name, func(t *testing.T) {
+			fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {
+				mail := newPostman(f)
+				invoice := defineInvoice(f, mail, fleet.Under("acme/"))
+				order := harness.PlainJob(f.Fleet, "order", func(ctx context.Context, _ none) error {
+					return errorOf(fleet.EnqueueTo(ctx, invoice, none{}))
+				})
+				define(f.Fleet, order)
+				sendOrderTwice(t, f, order)
+				mail.want(t, 3, "both invoices have the same key and subjects")
+			})
+		})
+	}
+}
+
+func TestScopeDependsOnTheSenderAtAnyDepth(t *testing.T) {
+	later := fleet.At(time.Date(2100, 1, 1, 0, 0, 0, 0, time.UTC))
+	for name, enqueue := range map[string]func(context.Context, *postman) error{
+		"Once": func(ctx context.Context, mail *postman) error { return mail.enqueue(ctx, later, fleet.Once("order-7")) },
+		"For":  func(ctx context.Context, mail *postman) error { return mail.enqueue(ctx, later, fleet.For("7")) },
+		"EnqueueTo": func(ctx context.Context, mail *postman) error {
+			return errorOf(fleet.EnqueueTo(ctx, mail.Method, "hello", later, fleet.For("7")))
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {
+				mail := newPostman(f)
+				child := harness.PlainJob(f.Fleet, "child", func(ctx context.Context, _ none) error { return enqueue(ctx, mail) })
+				run := flow.Define(f.Fleet, "run", func(r *flow.Run, _ none) (none, error) { return flow.Spawn(r, "child", child, none{}).Await() })
+				order := harness.PlainJob(f.Fleet, "order", func(ctx context.Context, _ none) error {
+					return errorOf(fleet.EnqueueTo(ctx, run, none{}))
+				})
+				startsOfOrder["SendTo"](f.Fleet, order)
+				sendOrderTwice(t, f, order)
+				if n := harness.Count(t, f.Fleet, "quorate_jobs WHERE definition='mail'"); n != 1 {
+					t.Errorf("%d mails are scheduled, want 1", n)
+				}
+				wantScopeRefused(t, f)
+			})
+		})
+	}
+}
+
+// A run that continues, or is restarted, sends a start to its own id.
+func TestRunKeepsItsScopeWhenItStartsOver(t *testing.T) {
+	fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {
+		ctx, mail := t.Context(), newPostman(f)
+		var isMended atomic.Bool
+		run := flow.Define(f.Fleet, "run", func(r *flow.Run, round int) (none, error) {
+			if round == 0 {
+				return none{}, r.ContinueAsNew(1)
+			}
+			if !isMended.Load() {
+				return none{}, errors.New("down")
+			}
+			return flow.Do(r, "mail", func(ctx context.Context, _ string) (none, error) { return none{}, mail.enqueue(ctx, fleet.Once("7")) })
+		})
+		receipt, err := run.Enqueue(ctx, 0, fleet.Under("acme/")).Await(ctx)
+		must(t, err)
+		f.Advance(time.Second)
+		isMended.Store(true)
+		must(t, f.Do(ctx, fleet.ActionRestart, store.Summary{ID: receipt.ID, DefinitionID: "run", Version: f.Execution(receipt.ID).Version}))
+		f.Advance(time.Minute)
+		mail.want(t, 1, "the run has its tenant from Under")
+	})
 }
 
 func TestEmptyPrefixLeavesTheTenant(t *testing.T) {

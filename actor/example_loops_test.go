@@ -2,6 +2,7 @@ package actor_test
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"log"
 	"time"
@@ -94,7 +95,10 @@ func ExampleRecords_Watch() {
 
 	cache := map[string]Flag{}
 	for changes, err := range flags.Watch(ctx, "") {
-		if err != nil {
+		if errors.Is(err, store.ErrInvalidData) { // Only this record does not fit the type.
+			delete(cache, changes.Records[0].ID)
+			continue
+		} else if err != nil {
 			log.Fatal(err) // After store.ErrPositionLost, a service starts again with an empty map.
 		}
 		for _, record := range changes.Records {

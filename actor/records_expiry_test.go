@@ -42,6 +42,7 @@ func newUnsweptStore(t testing.TB, eng engine.Engine) *Store {
 	s := newStore(t, eng)
 	s.updates.sweeper.close()
 	s.updates.sweeper.hasSwept.Store(true)
+	s.updates.sweeper.hasTrimmed.Store(true)
 	return s
 }
 
@@ -521,6 +522,9 @@ func TestRecordsWithoutExpiryCostOneReadAMinute(t *testing.T) {
 			return send()
 		})
 		pass(time.Hour)
+		if n := reads.Swap(0); n > 6 {
+			t.Errorf("%d reads in an hour without typed records", n)
+		}
 		records := RecordsOf[invoice](s, "plain")
 		await(t, records.Upsert(ctx, "a", nextNumber))
 		await(t, records.Load(ctx, "a"))

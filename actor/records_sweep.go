@@ -12,6 +12,7 @@ import (
 	"github.com/quorate/quorate/internal/base/bell"
 	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/internal/base/retry"
+	"github.com/quorate/quorate/internal/sql/changes"
 	"github.com/quorate/quorate/store"
 )
 
@@ -24,7 +25,8 @@ const (
 	maxShare = time.Second
 )
 
-// sweeper deletes expired records in the background. It is dormant until the store uses typed records or an expiry.
+// sweeper deletes expired records in the background. That is dormant until the store uses typed records or an expiry.
+// It also trims the changes of watched definitions, which any write may have added to.
 //
 // Its goroutines start with the store, and so belong to the same bubble of package synctest as the store, or to none.
 type sweeper struct {
@@ -36,6 +38,7 @@ type sweeper struct {
 
 	begun, hurried chan struct{} // closed by those functions
 	hasSwept       atomic.Bool
+	hasTrimmed     atomic.Bool
 	watchers       atomic.Int64
 	watched        chan struct{} // rung by each new watcher
 
@@ -54,32 +57,46 @@ func startSweeper(st *store.Store, log *slog.Logger) *sweeper {
 	// Each has its own goroutine, because a sweep lasts as long as records keep expiring.
 	sw.loops.Go(func() { sw.keepSweeping(ctx) })
 	sw.loops.Go(func() { sw.keepSweepingForWatchers(ctx) })
+	sw.loops.Go(func() { sw.keepTrimming(ctx) })
 	return sw
 }
 
 // upTo returns a pause that varies, so that processes which start together do not sweep together.
 func upTo(interval time.Duration) time.Duration { return interval - rand.N(interval/4) }
 
-const sweepFailed = "quorate: failed to delete expired records; they stay hidden, and later sweeps will try again"
+const (
+	sweepFailed = "quorate: failed to delete expired records; they stay hidden, and later sweeps will try again"
+	trimFailed  = "quorate: failed to trim the changes of watched definitions; it will be tried again"
+)
 
 func (sw *sweeper) keepSweeping(ctx context.Context) {
 	select {
 	case <-sw.begun:
+		sw.repeat(ctx, sweepInterval, &sw.hasSwept, sweepFailed, hidden.Of(sw.st).Expiry().Sweep)
 	case <-ctx.Done():
-		return
 	}
+}
+
+func (sw *sweeper) keepTrimming(ctx context.Context) {
+	sw.repeat(ctx, changes.TrimInterval, &sw.hasTrimmed, trimFailed, sw.trim)
+}
+
+func (sw *sweeper) trim(ctx context.Context) error { return changes.Trim(ctx, sw.st) }
+
+// repeat runs a task within a minute, and then at an interval. It sets hasRun once a run has ended by itself.
+func (sw *sweeper) repeat(ctx context.Context, interval time.Duration, hasRun *atomic.Bool, warning string, task func(context.Context) error) {
 	select {
 	case <-sw.hurried:
 	case <-time.After(upTo(sweepInterval)):
 	case <-ctx.Done():
 	}
-	report := sw.warnOnce(ctx, sweepFailed)
+	report := sw.warnOnce(ctx, warning)
 	for ctx.Err() == nil {
-		report(hidden.Of(sw.st).Expiry().Sweep(ctx))
+		report(task(ctx))
 		if ctx.Err() == nil {
-			sw.hasSwept.Store(true)
+			hasRun.Store(true)
 		}
-		retry.Sleep(ctx, upTo(sweepInterval))
+		retry.Sleep(ctx, upTo(interval))
 	}
 }
 
@@ -126,7 +143,7 @@ func (sw *sweeper) close() {
 	sw.loops.Wait()
 }
 
-// doShare makes up for a hurried sweep that close has interrupted. Otherwise nothing would ever be deleted if all
+// doShare makes up for a hurried sweep or trim that close has interrupted. Otherwise nothing would ever be deleted if all
 // processes are short-lived.
 func (sw *sweeper) doShare(ctx context.Context) {
 	select {
@@ -134,10 +151,14 @@ func (sw *sweeper) doShare(ctx context.Context) {
 	default:
 		return
 	}
-	if sw.hasSwept.Swap(true) {
-		return
-	}
 	ctx, cancel := context.WithTimeout(ctx, maxShare)
 	defer cancel()
-	sw.warnOnce(ctx, sweepFailed)(hidden.Of(sw.st).Expiry().SweepWithoutRest(ctx))
+	var share sync.WaitGroup
+	if !sw.hasSwept.Swap(true) {
+		share.Go(func() { sw.warnOnce(ctx, sweepFailed)(hidden.Of(sw.st).Expiry().SweepWithoutRest(ctx)) })
+	}
+	if !sw.hasTrimmed.Swap(true) {
+		share.Go(func() { sw.warnOnce(ctx, trimFailed)(sw.trim(ctx)) })
+	}
+	share.Wait()
 }

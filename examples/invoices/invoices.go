@@ -2,6 +2,8 @@ package main
 
 import (
 	"context"
+	"errors"
+	"log"
 	"time"
 
 	"github.com/quorate/quorate/actor"
@@ -115,7 +117,10 @@ func (s *service) invoicesOf(ctx context.Context, customer string) ([]actor.Reco
 	found := []actor.Record[Invoice]{}
 	query := store.ListQuery{Labels: []store.Label{{Name: "invoice-customer", Value: customer}}}
 	for record, err := range s.invoices.All(ctx, query) {
-		if err != nil {
+		if errors.Is(err, store.ErrInvalidData) { // Only this record does not fit the type.
+			log.Print(err)
+			continue
+		} else if err != nil {
 			return nil, err
 		}
 		found = append(found, record)

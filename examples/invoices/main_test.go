@@ -147,3 +147,16 @@ func TestOneEditWinsPerETag(t *testing.T) {
 		}
 	})
 }
+
+func TestTheListPassesAnInvoiceThatDoesNotDecode(t *testing.T) {
+	fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {
+		ctx, s := t.Context(), newService(f.Store())
+		broken, whole := must(s.create(ctx, "ann", 1)), must(s.create(ctx, "ann", 2))
+		x := must(f.Store().Load(ctx, broken).Await(ctx))
+		x.Context = must(store.ParseObject(`{"Total":"one"}`))
+		must(f.Store().Save(ctx, x).Await(ctx))
+		if found := must(s.invoicesOf(ctx, "ann")); len(found) != 1 || found[0].ID != whole {
+			t.Errorf("got %+v", found)
+		}
+	})
+}

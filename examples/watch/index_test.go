@@ -5,6 +5,7 @@ package main
 import (
 	"context"
 	"errors"
+	"log"
 	"maps"
 	"slices"
 	"testing"
@@ -28,6 +29,8 @@ func (x *Index) Position() actor.Position { return x.position }
 
 func (x *Index) Clear() { x.names, x.position = map[string]string{}, "" }
 
+func (x *Index) Remove(id string) { delete(x.names, id) }
+
 func (x *Index) Apply(changes actor.Changes[Product]) error {
 	for _, record := range changes.Records {
 		x.names[record.ID] = record.Value.Name
@@ -48,9 +51,14 @@ func feed(ctx context.Context, products *actor.Records[Product], index *Index, f
 		index.Clear()
 	}
 	for changes, err := range products.Watch(ctx, from) {
-		if errors.Is(err, store.ErrPositionLost) {
+		switch {
+		case errors.Is(err, store.ErrPositionLost):
 			return feed(ctx, products, index, "")
-		} else if err != nil {
+		case errors.Is(err, store.ErrInvalidData): // Only this record does not fit the type.
+			log.Print(err)
+			index.Remove(changes.Records[0].ID)
+			continue
+		case err != nil:
 			return err
 		}
 		if err := index.Apply(changes); err != nil { // This also stores changes.Position.
@@ -79,6 +87,13 @@ func TestAnIndexResumesAndStartsAgain(t *testing.T) {
 	add("a")
 	expect("a")
 	add("b")
+	expect("a", "b")
+	add("broken")
+	expect("a", "b", "broken")
+	must(actor.RecordsOf[map[string]any](s, "product").Update(ctx, "broken", func(v *map[string]any, _ *store.Commit) error {
+		(*v)["Name"] = 7
+		return nil
+	}).Await(ctx))
 	expect("a", "b")
 	must(0, changes.Disable(ctx, s.Sync().Engine(), "product"))
 	must(products.Remove(ctx, "a").Await(ctx))

@@ -1,4 +1,4 @@
-// Package changes follows the records of a definition, for Records.Watch in package actor.
+// Package changes follows the records of a definition, for Records.Watch and Records.Cache in package actor.
 //
 // # Changes
 //
@@ -24,7 +24,8 @@
 //
 // # Trimming
 //
-// A process begins a new mark every hour. Its token tells when, and low tells which changes had been read by then. Once a
-// mark is a week old, the changes below its low are deleted, and quorate_watched.trimmed records that. The newest change
-// always stays, so the counter never goes back. A mark is deleted when high, the seq of its last position, is trimmed.
+// A mark's token tells when it was begun, and low tells which changes had been made by then. Watchers begin a new mark
+// every hour, and [Trim] adds marks of its own, so that it needs no watcher. Once a mark is a week old, the changes below
+// its low are deleted, and quorate_watched.trimmed records that. If those are all changes, a row with the empty id takes
+// their place, so the counter never goes back. A mark is deleted once high, the seq of its last position, is lost.
 package changes

@@ -26,6 +26,11 @@ func Enable(ctx context.Context, eng engine.Engine, definition, command string) 
 	return declared.Watch.Enable(ctx, eng, declared.Change{Statements: stmts, Command: command})
 }
 
+// enable calls [Enable] for a service, and waits out an outage.
+func (rd reader) enable(ctx context.Context, definition string) error {
+	return Persist(ctx, func() error { return Enable(ctx, rd.db.Engine(), definition, "quorate migrate -watch "+definition) })
+}
+
 // Disable undoes [Enable], and loses the definition's positions.
 func Disable(ctx context.Context, eng engine.Engine, definition string) error {
 	exists, err := declared.Watch.Exists(ctx, eng)

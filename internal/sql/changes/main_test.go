@@ -86,6 +86,7 @@ func onEngines(t *testing.T, test func(*testing.T, database)) {
 	t.Run("sqlite", func(t *testing.T) { test(t, newSQLite(t)) })
 	t.Run("rqlitetest", func(t *testing.T) { test(t, newSimulated(t)) })
 	t.Run("postgres", func(t *testing.T) { test(t, newPostgres(t)) })
+	t.Run("rqlite", func(t *testing.T) { test(t, newRqlite(t)) })
 }
 
 // process is a store with its own engine.
@@ -154,10 +155,10 @@ type watcher struct {
 	batches  int
 }
 
-func (p process) watch(after actor.Position) *watcher {
+func (p process) watch(after actor.Position, idPrefixes ...string) *watcher {
 	ctx, cancel := context.WithTimeout(p.t.Context(), time.Minute)
 	w := &watcher{t: p.t, balances: make(map[string]int)}
-	w.next, w.stop = iter.Pull2(p.Watch(ctx, after))
+	w.next, w.stop = iter.Pull2(p.Watch(ctx, after, idPrefixes...))
 	p.t.Cleanup(func() {
 		cancel()
 		w.stop()
@@ -212,7 +213,7 @@ func (s spy) wrap(eng engine.Engine) engine.Engine {
 }
 
 func (s spy) Query(ctx context.Context, level engine.Consistency, stmts []engine.Statement) ([]engine.Result, error) {
-	if s.query == nil || stmts[0].Name != "watch state" {
+	if s.query == nil || stmts[0].Name != "watch state" && stmts[0].Name != "watch probe" {
 		return s.Engine.Query(ctx, level, stmts)
 	}
 	return s.query(ctx, s.Engine, stmts)

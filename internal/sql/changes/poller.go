@@ -11,13 +11,16 @@ import (
 	"golang.org/x/sync/singleflight"
 
 	"github.com/quorate/quorate/internal/base/bell"
+	"github.com/quorate/quorate/internal/base/enginectx"
 	"github.com/quorate/quorate/internal/base/retry"
-	"github.com/quorate/quorate/internal/sql/query"
 )
 
 const (
 	// interval is the time between two polls for the changes of other processes.
 	interval = 100 * time.Millisecond
+	// busyInterval is that time for a definition that has changed within the last busyTime.
+	busyInterval = 25 * time.Millisecond
+	busyTime     = 500 * time.Millisecond
 	// gathering is the pause after each round, in which watchers come back, and commits add up.
 	gathering = 10 * time.Millisecond
 	// maxReads bounds the reads that share a request.
@@ -29,14 +32,13 @@ const (
 // poller reads in rounds, each for all watchers that wait. Watchers with equal cursors share a read, and those that have
 // caught up in one round have equal cursors. A watcher that is busy with a batch has no read, so it delays nobody.
 type poller struct {
-	db       query.Store
+	reader
 	log      *slog.Logger
 	ctx      context.Context
 	stop     context.CancelFunc
 	stopped  chan struct{}
 	wake     chan struct{}
 	enabling singleflight.Group
-	markers  *sync.Map // see [Hub]
 
 	mu          sync.Mutex
 	definitions map[string]*watched
@@ -45,14 +47,17 @@ type poller struct {
 
 // watched is a definition with watchers.
 type watched struct {
-	watchers int
-	commits  uint64 // counts those of this process
+	watchers  int
+	commits   uint64    // counts those of this process
+	changedAt time.Time // when a watcher last got a change
 }
 
+func (w *watched) isBusy() bool { return time.Since(w.changedAt) < busyTime }
+
 type readKey struct {
-	position, listed string
-	stage            stage
-	isFirst, isIdle  bool
+	position, unlisted, listed string
+	stage                      stage
+	isFirst, isIdle            bool
 }
 
 // read is the next page of some watchers.
@@ -66,10 +71,10 @@ type read struct {
 	done    chan struct{}
 }
 
-func startPoller(db query.Store, log *slog.Logger, markers *sync.Map) *poller {
+func startPoller(rd reader, log *slog.Logger) *poller {
 	p := &poller{
-		db: db, log: log, stopped: make(chan struct{}), wake: make(chan struct{}, 1),
-		markers: markers, definitions: make(map[string]*watched), reads: make(map[readKey]*read),
+		reader: rd, log: log, stopped: make(chan struct{}), wake: make(chan struct{}, 1),
+		definitions: make(map[string]*watched), reads: make(map[readKey]*read),
 	}
 	p.ctx, p.stop = context.WithCancel(context.Background())
 	go p.run()
@@ -112,7 +117,10 @@ func (p *poller) next(ctx context.Context, at cursor, last *read) (*read, error)
 }
 
 func (p *poller) await(ctx context.Context, at cursor, last *read) (*read, error) {
-	key := readKey{position: at.String(), listed: at.listed, stage: at.stage, isFirst: last == nil, isIdle: last != nil && last.page.isComplete}
+	key := readKey{
+		position: at.String(), unlisted: at.unlisted.digest(), listed: at.listed, stage: at.stage,
+		isFirst: last == nil, isIdle: last != nil && last.page.isComplete,
+	}
 	p.mu.Lock()
 	r := p.reads[key]
 	if r == nil {
@@ -136,28 +144,26 @@ func (p *poller) await(ctx context.Context, at cursor, last *read) (*read, error
 	}
 }
 
+// occasion is why a round begins. Each also serves the reads of those before it.
+type occasion int
+
+const (
+	asked    occasion = iota // by a watcher that is not idle, or by a commit of this process
+	busyPoll                 // for the definitions that have changed lately
+	fullPoll
+)
+
 func (p *poller) run() {
 	defer close(p.stopped)
-	tick := time.NewTicker(interval)
+	tick, busyTick := time.NewTicker(interval), time.NewTicker(busyInterval)
 	defer tick.Stop()
+	defer busyTick.Stop()
 	pauses, failures := retry.Pauses(), 0
 	for pause := time.Duration(0); retry.Sleep(p.ctx, pause); {
-		isPoll := false
-		select {
-		case <-tick.C:
-			isPoll = true
-		case <-p.wake:
-		case <-p.ctx.Done():
-			return
-		}
-		due := p.takeDue(isPoll)
-		var outage error
-		for reads := range slices.Chunk(due, maxReads) {
-			p.serve(reads)
-			outage = cmp.Or(p.finish(reads), outage)
-		}
+		due, quiet := p.takeDue(p.awaitOccasion(tick.C, busyTick.C))
+		outage := p.round(due, quiet)
 		switch {
-		case len(due) == 0:
+		case len(due)+len(quiet) == 0:
 			pause = 0
 		case outage == nil:
 			pause, failures = gathering, 0
@@ -172,9 +178,34 @@ func (p *poller) run() {
 	}
 }
 
-// takeDue returns the reads for the next round. Between the polls, it leaves out those of idle watchers, unless this
-// process has committed to their definition.
-func (p *poller) takeDue(isPoll bool) (due []*read) {
+func (p *poller) awaitOccasion(tick, busyTick <-chan time.Time) occasion {
+	if !p.isAnyBusy() {
+		busyTick = nil
+	}
+	select {
+	case <-tick:
+		return fullPoll
+	case <-busyTick:
+		return busyPoll
+	case <-p.wake:
+	case <-p.ctx.Done():
+	}
+	return asked
+}
+
+func (p *poller) isAnyBusy() bool {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	for _, w := range p.definitions {
+		if w.isBusy() {
+			return true
+		}
+	}
+	return false
+}
+
+// takeDue returns the reads for the next round. The quiet ones probably have no news.
+func (p *poller) takeDue(why occasion) (due, quiet []*read) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	for key, r := range p.reads {
@@ -184,12 +215,28 @@ func (p *poller) takeDue(isPoll bool) (due []*read) {
 		if r.waiters == 0 {
 			continue
 		}
-		if commits := p.definitions[r.at.Definition].commits; isPoll || !key.isIdle || r.commits != commits {
-			r.commits = commits
+		w := p.definitions[r.at.Definition]
+		switch {
+		case !key.isIdle, r.commits != w.commits, why >= busyPoll && w.isBusy():
+			r.commits = w.commits
 			due = append(due, r)
+		case why == fullPoll:
+			quiet = append(quiet, r)
 		}
 	}
-	return due
+	return due, quiet
+}
+
+// round serves the due reads, and those quiet ones that have news. It returns the error of an outage.
+func (p *poller) round(due, quiet []*read) error {
+	changed, outage := p.withNews(enginectx.Poll.Mark(p.ctx), quiet)
+	for reads := range slices.Chunk(slices.Concat(due, changed), maxReads) {
+		// A watcher's first read must see all acknowledged writes. Any snapshot that has its mark will do for the others.
+		isPoll := !slices.ContainsFunc(reads, func(r *read) bool { return r.key.isFirst })
+		p.serve(p.ctx, reads, isPoll)
+		outage = cmp.Or(p.finish(reads), outage)
+	}
+	return outage
 }
 
 // finish hands the pages to their watchers, except that idle ones keep waiting for news. It returns the error of an outage.
@@ -202,6 +249,9 @@ func (p *poller) finish(reads []*read) (outage error) {
 		}
 		if r.key.isIdle {
 			delete(p.reads, r.key)
+		}
+		if w := p.definitions[r.at.Definition]; w != nil && r.at.stage == following && len(r.page.rows) > 0 {
+			w.changedAt = time.Now()
 		}
 		if mayPass(r.page.err) {
 			outage = r.page.err

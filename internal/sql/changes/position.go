@@ -23,6 +23,8 @@ type position struct {
 	// Open has the transactions up to Seq that may have unread rows, each with the id after which those begin.
 	Open map[int64]string `json:"o,omitempty"`
 	Mark mark             `json:"m"`
+	// Selection is the [selection.digest] of the watch. It is empty in a cursor, so that all watches can share reads.
+	Selection string `json:"p,omitempty"`
 }
 
 // mark is one write to a row of quorate_marks.
@@ -40,7 +42,7 @@ func (p position) String() string {
 const maxPosition = 1 << 20
 
 // parsePosition refuses whatever the database would, because a refusal would fail the other watchers of the request too.
-func parsePosition(definition, text string) (position, error) {
+func parsePosition(definition string, selected selection, text string) (position, error) {
 	var p position
 	decoded, err := base64.RawURLEncoding.DecodeString(text)
 	isValid := err == nil && len(text) <= maxPosition && json.Unmarshal(decoded, &p) == nil && ids.IsUnder(p.Mark.Token, "")
@@ -52,13 +54,16 @@ func parsePosition(definition, text string) (position, error) {
 		return position{}, &engine.InvalidError{Field: "position", Reason: "is not one that Watch has yielded"}
 	case p.Definition != definition:
 		return position{}, &engine.InvalidError{Field: "position", Reason: "belongs to another definition"}
+	case p.Selection != selected.digest():
+		return position{}, &engine.InvalidError{Field: "position", Reason: "belongs to a watch with other prefixes"}
 	}
+	p.Selection = ""
 	return p, nil
 }
 
 // low returns the number below which all changes have been read.
 func (p position) low() int64 {
-	low := p.Seq
+	low := p.Seq + 1
 	for tx := range p.Open {
 		low = min(low, tx)
 	}

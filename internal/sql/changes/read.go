@@ -6,6 +6,7 @@ import (
 	"maps"
 	"slices"
 
+	"github.com/quorate/quorate/internal/base/names"
 	"github.com/quorate/quorate/internal/sql/query"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -38,8 +39,9 @@ const (
 // cursor tells what a watcher reads next. Copies share the position's map, which is never modified.
 type cursor struct {
 	position
-	stage  stage
-	listed string // the last id of the listing
+	stage    stage
+	unlisted selection // Its first prefix is being listed.
+	listed   string    // the last id of the listing
 }
 
 // page is the result of one read.
@@ -55,13 +57,22 @@ type page struct {
 // needsMark reports whether the page shows anything that the cursor's mark does not prove.
 func (p *page) needsMark() bool { return p.err == nil && (len(p.rows) > 0 || p.next.Mark == mark{}) }
 
+// probed returns what a probe needs of the cursor: the definition, the mark, Seq, and the open transactions if there are any.
+func (c cursor) probed() []any {
+	fields := []any{c.Definition, c.Mark.Token, c.Mark.Writes, c.Seq}
+	if len(c.Open) > 0 {
+		fields = append(fields, slices.Collect(maps.Keys(c.Open)))
+	}
+	return fields
+}
+
 // statements returns the two statements that read the cursor's next page.
 func (c cursor) statements(d engine.Dialect, maxBytes int) []engine.Statement {
 	sql, definition := &dialects[d], engine.Text(c.Definition)
 	state := engine.Statement{Name: "watch state", SQL: sql.state, Args: []engine.Value{definition, engine.Text(c.Mark.Token)}}
 	args := []engine.Value{definition, engine.Int(pageRows), engine.Int(int64(maxBytes))}
 	if c.stage != following {
-		return []engine.Statement{state, {Name: "watch list", SQL: sql.list, Args: append(args, query.Bound(c.listed))}}
+		return []engine.Statement{state, c.listStatement(sql, args)}
 	}
 	args = append(args, engine.Int(c.Seq))
 	if d == engine.PostgreSQL {
@@ -72,6 +83,15 @@ func (c cursor) statements(d engine.Dialect, maxBytes int) []engine.Statement {
 		args = append(args, engine.Text(string(open)))
 	}
 	return []engine.Statement{state, {Name: "watch changes", SQL: sql.changes, Args: args}}
+}
+
+func (c cursor) listStatement(sql *statements, args []engine.Value) engine.Statement {
+	prefix, afterListed := c.unlisted[0], c.listed+"\x01"
+	args = append(args, query.Bound(max(prefix, afterListed)))
+	if end := names.PrefixEnd(prefix); end != "" {
+		return engine.Statement{Name: "watch list", SQL: sql.listBelow, Args: append(args, query.Bound(end))}
+	}
+	return engine.Statement{Name: "watch list", SQL: sql.list, Args: args}
 }
 
 // pageOf interprets the results of the cursor's statements. The next cursor still has the old mark.
@@ -97,12 +117,16 @@ func (c cursor) pageOf(d engine.Dialect, state query.Row, found []query.Row) pag
 		// Only on PostgreSQL do rows share a number, so that a page can end among them.
 		p.next.position = c.advanced(last, isCut && d == engine.PostgreSQL, running)
 	}
-	p.next.stage, p.next.listed = following, ""
-	if c.stage != following && isCut {
+	switch {
+	case c.stage != following && isCut:
 		p.next.stage, p.next.listed = listing, last.ID
+	case len(c.unlisted) > 1:
+		p.next.stage, p.next.unlisted = listing, c.unlisted[1:]
+	default:
+		p.next = cursor{position: p.next.position, stage: following}
+		// A listing shows one moment only if it has a single page.
+		p.isComplete = !isCut && c.stage != listing
 	}
-	// A listing shows one moment only if it has a single page.
-	p.isComplete = !isCut && c.stage != listing
 	p.hasNews = len(p.rows) > 0 || !maps.Equal(c.Open, p.next.Open)
 	return p
 }

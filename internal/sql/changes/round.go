@@ -2,9 +2,12 @@ package changes
 
 import (
 	"context"
+	"encoding/json"
 	"errors"
+	"fmt"
 	"maps"
 	"slices"
+	"sync"
 
 	"github.com/quorate/quorate/internal/base/clock"
 	"github.com/quorate/quorate/internal/base/enginectx"
@@ -37,40 +40,79 @@ func Persist(ctx context.Context, request func() error) error {
 	}
 }
 
-// serve sets the page of each read, or its error. That takes one request, and a second if a page needs a mark.
-func (p *poller) serve(reads []*read) {
-	// A watcher's first read must see all acknowledged writes. Any snapshot that has its mark will do for the others.
-	isPoll := !slices.ContainsFunc(reads, func(r *read) bool { return r.key.isFirst })
-	err := p.readPages(reads, isPoll)
-	isLost := slices.ContainsFunc(reads, func(r *read) bool { return r.page.err == ErrPositionLost })
-	if failure.Refused(err) && !mayPass(err) {
-		// The tables may be missing, or have been created just now.
-		var exists bool
-		if exists, err = declared.Watch.Exists(p.ctx, p.db.Engine()); exists {
-			err = p.readPages(reads, false /* isPoll */)
-		} else if err == nil {
-			err = ErrPositionLost
-		}
-	} else if err == nil && isLost && isPoll { // A leader that has been replaced may lack a mark.
-		err = p.readPages(reads, false /* isPoll */)
-	}
-	unmarked := make(map[string][]*page)
-	for _, r := range reads {
-		if err != nil {
-			r.page = page{err: err}
-		}
-		if r.page.needsMark() {
-			unmarked[r.at.Definition] = append(unmarked[r.at.Definition], &r.page)
-		}
-	}
-	if len(unmarked) > 0 {
-		p.mark(unmarked)
-	}
+// reader sends the requests of reads. It is safe for concurrent use.
+type reader struct {
+	db      query.Store
+	markers *sync.Map // a [marker] for each definition
 }
 
-// readPages reads from one snapshot. A poll adds no entry to rqlite's log.
-func (p *poller) readPages(reads []*read, isPoll bool) error {
-	ctx, dialect := p.ctx, p.db.Engine().Traits().Dialect
+// withNews returns those of some reads whose last page was complete that may now have another. It takes one small
+// statement for all of them.
+func (rd reader) withNews(ctx context.Context, reads []*read) ([]*read, error) {
+	if len(reads) == 0 {
+		return nil, nil
+	}
+	positions := make([][]any, len(reads))
+	for i, r := range reads {
+		positions[i] = r.at.probed()
+	}
+	text, _ := json.Marshal(positions) // cannot fail for these types
+	rows, err := query.Rows(ctx, rd.db, "watch probe", rd.sql().probe, engine.Text(string(text)))
+	if err != nil && !mayPass(err) {
+		return reads, nil // Reading their pages shows why.
+	}
+	changed := make([]*read, len(rows))
+	for i, row := range rows {
+		n, ok := row.At(0).Int()
+		if !ok || n < 0 || n >= int64(len(reads)) {
+			return nil, fmt.Errorf("watch probe: %w", engine.ErrProtocol)
+		}
+		changed[i] = reads[n]
+	}
+	return changed, err
+}
+
+func (rd reader) sql() *statements { return &dialects[rd.db.Engine().Traits().Dialect] }
+
+// serve sets the page of each read, or its error. That takes one request, and a second if a page needs a mark. A poll
+// adds no entry to rqlite's log, but may miss the latest writes.
+func (rd reader) serve(ctx context.Context, reads []*read, isPoll bool) {
+	err := rd.readPages(ctx, reads, isPoll)
+	switch {
+	case isRefusedForGood(err):
+		err = rd.rereadIfTablesExist(ctx, reads)
+	case err == nil && isPoll && anyLost(reads):
+		err = rd.rereadWithProof(ctx, reads)
+	}
+	rd.markPages(ctx, reads, err)
+}
+
+func isRefusedForGood(err error) bool { return failure.Refused(err) && !mayPass(err) }
+
+func anyLost(reads []*read) bool {
+	return slices.ContainsFunc(reads, func(r *read) bool { return r.page.err == ErrPositionLost })
+}
+
+// rereadIfTablesExist follows a refusal. The tables may be missing, or have been created just now.
+func (rd reader) rereadIfTablesExist(ctx context.Context, reads []*read) error {
+	exists, err := declared.Watch.Exists(ctx, rd.db.Engine())
+	if err != nil {
+		return err
+	}
+	if !exists {
+		return ErrPositionLost
+	}
+	return rd.rereadWithProof(ctx, reads)
+}
+
+// rereadWithProof rules out a leader that has been replaced, and so lacks a mark or a table.
+func (rd reader) rereadWithProof(ctx context.Context, reads []*read) error {
+	return rd.readPages(ctx, reads, false /* isPoll */)
+}
+
+// readPages reads from one snapshot.
+func (rd reader) readPages(ctx context.Context, reads []*read, isPoll bool) error {
+	dialect := rd.db.Engine().Traits().Dialect
 	if isPoll {
 		ctx = enginectx.Poll.Mark(ctx)
 	}
@@ -78,7 +120,7 @@ func (p *poller) readPages(reads []*read, isPoll bool) error {
 	for _, r := range reads {
 		stmts = append(stmts, r.at.statements(dialect, responseBytes/len(reads))...)
 	}
-	results, err := query.All(ctx, p.db, stmts...)
+	results, err := query.All(ctx, rd.db, stmts...)
 	if err != nil {
 		return err
 	}
@@ -88,38 +130,51 @@ func (p *poller) readPages(reads []*read, isPoll bool) error {
 	return nil
 }
 
+// markPages gives all pages the error of their request, if there is one. Otherwise it marks those that need it.
+func (rd reader) markPages(ctx context.Context, reads []*read, readErr error) {
+	unmarked := make(map[string][]*page)
+	for _, r := range reads {
+		if readErr != nil {
+			r.page = page{err: readErr}
+		}
+		if r.page.needsMark() {
+			unmarked[r.at.Definition] = append(unmarked[r.at.Definition], &r.page)
+		}
+	}
+	if len(unmarked) > 0 {
+		rd.mark(ctx, unmarked)
+	}
+}
+
 // mark writes a mark for each definition, and puts it into that definition's pages. A write is never repeated, because it
 // would then be later than the failure, which may have been a failover. The pages are read again instead.
-func (p *poller) mark(pages map[string][]*page) {
-	eng := p.db.Engine()
-	// With one order for all processes, their trimming cannot deadlock.
+func (rd reader) mark(ctx context.Context, pages map[string][]*page) {
+	eng := rd.db.Engine()
 	definitions := slices.Sorted(maps.Keys(pages))
-	var stmts []engine.Statement
-	var markers []marker
-	bounds := []int{0}
-	for _, definition := range definitions {
-		before, _ := p.markers.LoadOrStore(definition, marker{})
-		m, write := before.(marker).next(eng.Traits().Dialect, clock.Now(eng), pages[definition])
-		markers = append(markers, m)
-		stmts = append(stmts, write...)
-		bounds = append(bounds, len(stmts))
+	markers, stmts := make([]marker, len(definitions)), make([]engine.Statement, len(definitions))
+	for i, definition := range definitions {
+		before, _ := rd.markers.LoadOrStore(definition, marker{})
+		markers[i], stmts[i] = before.(marker).next(eng.Traits().Dialect, clock.Now(eng), pages[definition])
 	}
-	ctx, cancel := context.WithTimeout(p.ctx, p.db.TimeLimit())
-	defer cancel()
-	results, writeErr := eng.Exec(enginectx.ByIndex.Mark(ctx), stmts)
+	results, writeErr := write(ctx, rd.db, stmts...)
 	for i, definition := range definitions {
 		m, err := markers[i], writeErr
-		if err == nil && results[bounds[i]].RowsAffected != 1 {
+		if err == nil && results[i].RowsAffected != 1 {
 			err = errNotMarked
 		}
-		if err == nil {
-			m.isTrimming = m.isTrimming && results[bounds[i+1]-1].RowsAffected >= pageRows
-		} else {
+		if err != nil {
 			m = marker{}
 		}
-		p.markers.Store(definition, m)
+		rd.markers.Store(definition, m)
 		for _, page := range pages[definition] {
 			page.next.Mark, page.err = m.mark, err
 		}
 	}
+}
+
+// write runs a transaction within the store's time limit.
+func write(ctx context.Context, db query.Store, stmts ...engine.Statement) ([]engine.Result, error) {
+	ctx, cancel := context.WithTimeout(ctx, db.TimeLimit())
+	defer cancel()
+	return db.Engine().Exec(enginectx.ByIndex.Mark(ctx), stmts)
 }

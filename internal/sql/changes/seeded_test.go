@@ -114,6 +114,11 @@ func runSeed(t *testing.T, db database, seed uint64, completes int) error {
 			}
 		})
 	}
+	writers.Go(func() {
+		for retry.Sleep(ctx, 50*time.Millisecond) {
+			_ = changes.Trim(ctx, writing.store.Sync()) // The test ends only once one has succeeded.
+		}
+	})
 	if db.cluster != nil {
 		writers.Go(func() {
 			for i := 1; retry.Sleep(ctx, 300*time.Millisecond); i++ {

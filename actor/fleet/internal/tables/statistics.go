@@ -7,10 +7,11 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// sampledTables selects those of the tables that an erasure removes from, of whose values the planner has samples.
+// sampledTables selects the library's tables of whose values the planner has samples. It goes by their prefix, so that a
+// new table cannot be forgotten.
 const sampledTables = `SELECT c.oid::regclass::text AS name FROM pg_class c JOIN pg_namespace n ON n.oid=c.relnamespace` +
-	` WHERE c.relname IN ('executions','outbox','processed_events','spawns','timers','trace','quorate_checkpoints','quorate_children','quorate_erasing','quorate_history',` +
-	`'quorate_inbox','quorate_journal','quorate_labels','quorate_received','quorate_replies','quorate_sent','quorate_streams') AND pg_table_is_visible(c.oid)` +
+	` WHERE (c.relname IN ('executions','outbox','processed_events','spawns','timers','trace') OR starts_with(c.relname::text,'quorate_'))` +
+	` AND c.relkind IN ('r','p') AND pg_table_is_visible(c.oid)` +
 	` AND EXISTS(SELECT 1 FROM pg_stats s WHERE s.schemaname=n.nspname AND s.tablename=c.relname` +
 	` AND (s.most_common_vals IS NOT NULL OR s.histogram_bounds IS NOT NULL) OFFSET 0) ORDER BY 1`
 

@@ -27,6 +27,15 @@ func (w *world) playWatch() {
 		}
 		must(records.Save(w.ctx, actor.Record[none]{ID: "followed"}).Await(w.ctx))
 	}
+	for _, err := range records.Watch(w.ctx, "", "list") {
+		w.ok(err)
+		break
+	}
+	follower := must(changes.NewFollower(st, changes.Subject{Definition: "watched"}))
+	for range 3 { // a listing, a page without news, and a probe
+		must(follower.Next(w.ctx))
+	}
+	w.ok(changes.Trim(w.ctx, st))
 	w.ok(changes.Disable(w.ctx, w.eng, "watched"))
 	w.ok(declared.Watch.Drop(w.ctx, w.eng))
 }
@@ -38,10 +47,11 @@ func ofWatches() []bound {
 		is("create", few, 2, "its keys, and its change").in("watch"),
 		is("enable watch", 100, 1, "the watched definitions and the schema"),
 		is("watch state", 100, 0, "its keys and the schema"),
+		is("watch probe", 100, 0, "its keys and the schema"),
 		is("watch list", 100, 0, "a page, which here has one record"),
 		is("watch changes", few, 0, "a page, which here has one change"),
 		is("watch mark", few, 1, "its keys"),
-		is("watch trim", 100, 0, "the schema, and what has aged, which here is nothing"),
+		is("watch trim", 100, 1, "the schema, and what has aged, which here is nothing"),
 		is("disable watch", 15_000, 4096, "a page of 4,096"),
 	}
 }

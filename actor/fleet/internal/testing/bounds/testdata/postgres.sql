@@ -2765,11 +2765,10 @@ SELECT 1 AS one FROM pg_class WHERE oid=to_regclass(?1);
 -- SELECT pg_class
 SELECT c.oid::regclass::text AS name
 FROM pg_class c JOIN pg_namespace n ON n.oid=c.relnamespace
-WHERE c.relname IN (
-  'executions','outbox','processed_events','spawns','timers','trace','quorate_checkpoints','quorate_children','quorate_erasing',
-    'quorate_history','quorate_inbox','quorate_journal','quorate_labels','quorate_received','quorate_replies','quorate_sent',
-    'quorate_streams'
+WHERE (
+  c.relname IN ('executions','outbox','processed_events','spawns','timers','trace') OR starts_with(c.relname::text,'quorate_')
 )
+  AND c.relkind IN ('r','p')
   AND pg_table_is_visible(c.oid)
   AND EXISTS(
     SELECT 1
@@ -16631,7 +16630,38 @@ FROM (
       CROSS JOIN LATERAL (
         SELECT y.id
         FROM executions y CROSS JOIN generate_series(1,(SELECT 1)) no_sort
-        WHERE y.quorate_list=k.column1 AND y.definition_id=ANY(ARRAY[?1]) AND y.id COLLATE "C">substr(?4,2)
+        WHERE y.quorate_list=k.column1
+          AND y.definition_id=ANY(ARRAY[?1])
+          AND y.id COLLATE "C">=substr(?4,2)
+          AND y.id COLLATE "C"<substr(?5,2)
+        ORDER BY y.definition_id,y.id COLLATE "C"
+        LIMIT ?2
+      ) x
+    ORDER BY 2
+    LIMIT ?2
+  ) r
+) p
+  LEFT JOIN LATERAL (SELECT * FROM executions x WHERE x.id=p.id AND x.definition_id||''=?1 OFFSET 0) e ON true
+WHERE coalesce(p.earlier,0)<?3;
+
+-- watch list
+SELECT p.seq AS seq,p.id AS id,p.selected AS selected,e.definition_id AS definition,e.version AS version,e.commit_token AS token,
+  e.quorate_created AS created,e.quorate_moved AS moved,e.data AS data
+FROM (
+  SELECT r.seq AS seq,r.id AS id,count(*) OVER () AS selected,
+    sum(
+      coalesce((SELECT octet_length(x.data) FROM executions x WHERE x.id=r.id),0)
+    ) OVER (ORDER BY r.seq,r.id ROWS BETWEEN UNBOUNDED PRECEDING AND 1 PRECEDING) AS earlier
+  FROM (
+    SELECT 0 AS seq,x.id COLLATE "C" AS id
+    FROM (
+      VALUES(''),('+'),('PENDING'),('PENDING+'),('RUNNING'),('RUNNING+'),('DONE'),('DONE+'),('CANCELLED'),('CANCELLED+'),
+        ('SUSPENDED'),('SUSPENDED+'),('CANCELLING'),('CANCELLING+'),('FAILED'),('FAILED+')
+    ) k
+      CROSS JOIN LATERAL (
+        SELECT y.id
+        FROM executions y CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+        WHERE y.quorate_list=k.column1 AND y.definition_id=ANY(ARRAY[?1]) AND y.id COLLATE "C">=substr(?4,2)
         ORDER BY y.definition_id,y.id COLLATE "C"
         LIMIT ?2
       ) x
@@ -16656,6 +16686,46 @@ WHERE definition_id=?1
   AND writes=?4-1
   AND (extract(epoch FROM pg_postmaster_start_time())*1000000)::bigint=?2
   AND (SELECT writes FROM quorate_marks WHERE definition_id=?1 AND token=?6)>=?7;
+
+-- watch mark
+UPDATE quorate_marks
+SET writes=?4,high=?5
+WHERE definition_id=?1 AND token=?3 AND writes=?4-1 AND (extract(epoch FROM pg_postmaster_start_time())*1000000)::bigint=?2;
+
+-- watch probe
+SELECT p.n AS n
+FROM (
+  SELECT n-1 AS n,v->>0 AS definition,v->>1 AS token,(v->>2)::bigint AS writes,(v->>3)::bigint AS seq,v->>4 AS open
+  FROM jsonb_array_elements(?1::jsonb) WITH ORDINALITY a(v,n)
+) p
+WHERE (
+  SELECT 1
+  FROM quorate_watched w
+  WHERE w.definition_id=p.definition
+    AND (SELECT m.writes FROM quorate_marks m WHERE m.definition_id=p.definition AND m.token=p.token)>=p.writes
+    AND coalesce(
+      (
+        SELECT c.seq
+        FROM quorate_changes c CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+        WHERE c.definition_id=p.definition AND c.seq<(SELECT pg_snapshot_xmax(pg_current_snapshot())::text::bigint)
+        ORDER BY c.seq DESC
+        LIMIT 1
+      ),
+        0
+    )<=p.seq
+    AND w.xmin::text::bigint=w.tx%4294967296
+    AND (
+      SELECT count(*)
+      FROM pg_trigger
+      WHERE tgrelid='executions'::regclass
+        AND tgname IN ('quorate_watch_inserted','quorate_watch_deleted','quorate_watch_updated','quorate_watch_truncated')
+        AND tgenabled IN ('O','A')
+        AND position(
+          decode('00','hex')||convert_to(w.definition_id,getdatabaseencoding())||decode('00','hex') IN decode('00','hex')||tgargs
+        )>0
+    )=4
+    AND translate(coalesce(p.open,'[]'),'[]','{}')::bigint[]<@('{'||split_part(pg_current_snapshot()::text,':',3)||'}')::bigint[]
+) IS NULL;
 
 -- watch state
 SELECT w.trimmed AS trimmed,(SELECT writes FROM quorate_marks WHERE definition_id=?1 AND token=?2) AS writes,
@@ -16692,7 +16762,12 @@ WHERE ctid=ANY(
   ARRAY(
     SELECT c.ctid
     FROM quorate_changes c CROSS JOIN generate_series(1,(SELECT 1)) no_sort
-    WHERE c.definition_id=?1 AND c.seq<(SELECT trimmed FROM quorate_watched WHERE definition_id=?1)
+    WHERE c.definition_id=?1
+      AND c.seq<(
+        SELECT CASE WHEN w.xmin::text::bigint=w.tx%4294967296 THEN w.trimmed ELSE 9223372036854775807 END
+        FROM quorate_watched w
+        WHERE w.definition_id=?1 AND true
+      )
     ORDER BY c.seq,c.execution_id
     LIMIT ?2 FOR UPDATE OF c SKIP LOCKED
   )
@@ -16701,24 +16776,73 @@ WHERE ctid=ANY(
 -- watch trim
 DELETE
 FROM quorate_marks
-WHERE definition_id=?1 AND token<?2 AND high<(SELECT trimmed FROM quorate_watched WHERE definition_id=?1);
+WHERE definition_id=?1 AND token<?2 AND high+1<(SELECT trimmed FROM quorate_watched WHERE definition_id=?1);
+
+-- watch trim
+INSERT INTO quorate_changes(definition_id,execution_id,seq)
+SELECT ?1,'',w.trimmed
+FROM quorate_watched w
+WHERE w.definition_id=?1
+  AND w.xmin::text::bigint=w.tx%4294967296
+  AND w.trimmed>coalesce(
+    (
+      SELECT c.seq
+      FROM quorate_changes c CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+      WHERE c.definition_id=?1 AND c.seq<(SELECT pg_snapshot_xmax(pg_current_snapshot())::text::bigint)
+      ORDER BY c.seq DESC
+      LIMIT 1
+    ),
+      0
+  )
+ON CONFLICT(definition_id,execution_id) DO UPDATE
+SET seq=excluded.seq;
+
+-- watch trim
+INSERT INTO quorate_marks(definition_id,token,writes,high,low)
+SELECT ?1,?2,0,0,
+  least(
+    coalesce(
+      (
+        SELECT c.seq
+        FROM quorate_changes c CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+        WHERE c.definition_id=?1 AND c.seq<(SELECT pg_snapshot_xmax(pg_current_snapshot())::text::bigint)
+        ORDER BY c.seq DESC
+        LIMIT 1
+      ),
+        0
+    )+1,
+      pg_snapshot_xmin(pg_current_snapshot())::text::bigint
+  )-1
+FROM quorate_watched w
+WHERE w.definition_id=?1
+  AND w.xmin::text::bigint=w.tx%4294967296
+  AND least(
+    coalesce(
+      (
+        SELECT c.seq
+        FROM quorate_changes c CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+        WHERE c.definition_id=?1 AND c.seq<(SELECT pg_snapshot_xmax(pg_current_snapshot())::text::bigint)
+        ORDER BY c.seq DESC
+        LIMIT 1
+      ),
+        0
+    )+1,
+      pg_snapshot_xmin(pg_current_snapshot())::text::bigint
+  )>coalesce((SELECT max(CASE WHEN writes=0 THEN low+1 ELSE low END) FROM quorate_marks WHERE definition_id=?1),0)
+ON CONFLICT(definition_id,token) DO NOTHING;
+
+-- watch trim
+SELECT w.definition_id AS definition
+FROM quorate_watched w
+WHERE (SELECT 1 FROM quorate_changes c WHERE c.definition_id=w.definition_id AND c.execution_id>'' LIMIT 1)=1;
 
 -- watch trim
 UPDATE quorate_watched AS w
-SET trimmed=(SELECT max(low) FROM quorate_marks WHERE definition_id=?1 AND token<?2),tx=pg_current_xact_id()::text::bigint
+SET trimmed=(SELECT max(CASE WHEN writes=0 THEN low+1 ELSE low END) FROM quorate_marks WHERE definition_id=?1 AND token<?2),
+  tx=pg_current_xact_id()::text::bigint
 WHERE w.definition_id=?1
-  AND w.trimmed<(SELECT max(low) FROM quorate_marks WHERE definition_id=?1 AND token<?2)
-  AND w.xmin::text::bigint=w.tx%4294967296
-  AND (
-    SELECT count(*)
-    FROM pg_trigger
-    WHERE tgrelid='executions'::regclass
-      AND tgname IN ('quorate_watch_inserted','quorate_watch_deleted','quorate_watch_updated','quorate_watch_truncated')
-      AND tgenabled IN ('O','A')
-      AND position(
-        decode('00','hex')||convert_to(w.definition_id,getdatabaseencoding())||decode('00','hex') IN decode('00','hex')||tgargs
-      )>0
-  )=4;
+  AND w.trimmed<(SELECT max(CASE WHEN writes=0 THEN low+1 ELSE low END) FROM quorate_marks WHERE definition_id=?1 AND token<?2)
+  AND w.xmin::text::bigint=w.tx%4294967296;
 
 -- writers
 SELECT string_agg(virtualtransaction,' ') FILTER (

@@ -13417,7 +13417,36 @@ FROM (
     WHERE x.id IN (
       SELECT y.id
       FROM executions y
-      WHERE y.definition_id=?1 AND y.quorate_list=k.column1 AND y.id>substr(?4,2) AND y.id<x''
+      WHERE y.definition_id=?1 AND y.quorate_list=k.column1 AND y.id>=substr(?4,2) AND y.id<substr(?5,2)
+      ORDER BY y.id
+      LIMIT ?2
+    )
+    ORDER BY x.id
+    LIMIT ?2
+  ) r
+) p
+  LEFT JOIN executions e ON e.id=p.id AND e.definition_id||''=?1
+WHERE coalesce(p.earlier,0)<?3;
+
+-- watch list
+SELECT p.seq AS seq,p.id AS id,p.selected AS selected,e.definition_id AS definition,e.version AS version,e.commit_token AS token,
+  e.quorate_created AS created,e.quorate_moved AS moved,e.data AS data
+FROM (
+  SELECT r.seq AS seq,r.id AS id,count(*) OVER () AS selected,
+    sum(
+      coalesce((SELECT octet_length(x.data) FROM executions x WHERE x.id=r.id),0)
+    ) OVER (ORDER BY r.seq,r.id ROWS BETWEEN UNBOUNDED PRECEDING AND 1 PRECEDING) AS earlier
+  FROM (
+    SELECT 0 AS seq,x.id AS id
+    FROM (
+      VALUES(''),('+'),('PENDING'),('PENDING+'),('RUNNING'),('RUNNING+'),('DONE'),('DONE+'),('CANCELLED'),('CANCELLED+'),
+        ('SUSPENDED'),('SUSPENDED+'),('CANCELLING'),('CANCELLING+'),('FAILED'),('FAILED+')
+    ) k
+      CROSS JOIN executions x
+    WHERE x.id IN (
+      SELECT y.id
+      FROM executions y
+      WHERE y.definition_id=?1 AND y.quorate_list=k.column1 AND y.id>=substr(?4,2) AND y.id<x''
       ORDER BY y.id
       LIMIT ?2
     )
@@ -13443,6 +13472,35 @@ WHERE definition_id=?1
   AND coalesce((SELECT max(seq) FROM quorate_changes WHERE definition_id=?1),0)>=?2
   AND (SELECT writes FROM quorate_marks WHERE definition_id=?1 AND token=?6)>=?7;
 
+-- watch mark
+UPDATE quorate_marks
+SET writes=?4,high=?5
+WHERE definition_id=?1
+  AND token=?3
+  AND writes=?4-1
+  AND coalesce((SELECT max(seq) FROM quorate_changes WHERE definition_id=?1),0)>=?2;
+
+-- watch probe
+SELECT p.n AS n
+FROM (
+  SELECT key AS n,json_extract(value,'$[0]') AS definition,json_extract(value,'$[1]') AS token,
+    json_extract(value,'$[2]') AS writes,json_extract(value,'$[3]') AS seq
+  FROM json_each(?1)
+) p
+WHERE (
+  SELECT 1
+  FROM quorate_watched w
+  WHERE w.definition_id=p.definition
+    AND (SELECT m.writes FROM quorate_marks m WHERE m.definition_id=p.definition AND m.token=p.token)>=p.writes
+    AND coalesce((SELECT max(seq) FROM quorate_changes WHERE definition_id=p.definition),0)<=p.seq
+    AND (
+      SELECT count(*)
+      FROM sqlite_master
+      WHERE type='trigger'
+        AND name IN ('quorate_watch_inserted','quorate_watch_updated','quorate_watch_deleted','quorate_watch_moved')
+    )=4
+) IS NULL;
+
 -- watch state
 SELECT w.trimmed AS trimmed,(SELECT writes FROM quorate_marks WHERE definition_id=?1 AND token=?2) AS writes,
   coalesce((SELECT max(seq) FROM quorate_changes WHERE definition_id=?1),0) AS head,
@@ -13463,7 +13521,10 @@ WHERE definition_id=?1
   AND execution_id IN (
     SELECT execution_id
     FROM quorate_changes
-    WHERE definition_id=?1 AND seq<(SELECT trimmed FROM quorate_watched WHERE definition_id=?1)
+    WHERE definition_id=?1
+      AND seq<(
+        SELECT CASE WHEN true THEN w.trimmed ELSE 9223372036854775807 END FROM quorate_watched w WHERE w.definition_id=?1 AND true
+      )
     ORDER BY seq
     LIMIT ?2
   );
@@ -13471,16 +13532,35 @@ WHERE definition_id=?1
 -- watch trim
 DELETE
 FROM quorate_marks
-WHERE definition_id=?1 AND token<?2 AND high<(SELECT trimmed FROM quorate_watched WHERE definition_id=?1);
+WHERE definition_id=?1 AND token<?2 AND high+1<(SELECT trimmed FROM quorate_watched WHERE definition_id=?1);
+
+-- watch trim
+INSERT INTO quorate_changes(definition_id,execution_id,seq)
+SELECT ?1,'',w.trimmed
+FROM quorate_watched w
+WHERE w.definition_id=?1 AND true AND w.trimmed>coalesce((SELECT max(seq) FROM quorate_changes WHERE definition_id=?1),0)
+ON CONFLICT(definition_id,execution_id) DO UPDATE
+SET seq=excluded.seq;
+
+-- watch trim
+INSERT INTO quorate_marks(definition_id,token,writes,high,low)
+SELECT ?1,?2,0,0,coalesce((SELECT max(seq) FROM quorate_changes WHERE definition_id=?1),0)+1-1
+FROM quorate_watched w
+WHERE w.definition_id=?1
+  AND true
+  AND coalesce((SELECT max(seq) FROM quorate_changes WHERE definition_id=?1),0)+1>coalesce(
+    (SELECT max(CASE WHEN writes=0 THEN low+1 ELSE low END) FROM quorate_marks WHERE definition_id=?1),0
+  )
+ON CONFLICT(definition_id,token) DO NOTHING;
+
+-- watch trim
+SELECT w.definition_id AS definition
+FROM quorate_watched w
+WHERE (SELECT 1 FROM quorate_changes c WHERE c.definition_id=w.definition_id AND c.execution_id>'' LIMIT 1)=1;
 
 -- watch trim
 UPDATE quorate_watched AS w
-SET trimmed=(SELECT max(low) FROM quorate_marks WHERE definition_id=?1 AND token<?2),tx=0
+SET trimmed=(SELECT max(CASE WHEN writes=0 THEN low+1 ELSE low END) FROM quorate_marks WHERE definition_id=?1 AND token<?2),tx=0
 WHERE w.definition_id=?1
-  AND w.trimmed<(SELECT max(low) FROM quorate_marks WHERE definition_id=?1 AND token<?2)
-  AND (
-    SELECT count(*)
-    FROM sqlite_master
-    WHERE type='trigger'
-      AND name IN ('quorate_watch_inserted','quorate_watch_updated','quorate_watch_deleted','quorate_watch_moved')
-  )=4;
+  AND w.trimmed<(SELECT max(CASE WHEN writes=0 THEN low+1 ELSE low END) FROM quorate_marks WHERE definition_id=?1 AND token<?2)
+  AND true;

@@ -39,7 +39,7 @@ func newDatabase(eng engine.Engine, limit time.Duration, isStrict bool) database
 }
 
 func databaseOf(st *store.Store) database {
-	return newDatabase(st.Engine(), st.TimeLimit(), hidden.Of(st).HasStrictLimit())
+	return newDatabase(st.Engine(), st.TimeLimit(), hidden.Of(st).Limits().HasStrictTimeLimit)
 }
 
 // orBacklog returns a troubleFunc that names a long queue while the engine knows of no other cause.

@@ -52,8 +52,6 @@ func readsOf(s *Store) map[string]func(context.Context) error {
 		"synchronous ReadTrace":     func(c context.Context) error { return withoutValue(direct.ReadTrace(c, "a")) },
 		"synchronous Inbox":         func(c context.Context) error { return withoutValue(direct.Inbox(c, inbox)) },
 		"synchronous Waiting":       func(c context.Context) error { return withoutValue(direct.Waiting(c, "a", "order")) },
-		"synchronous Backlogs":      func(c context.Context) error { return withoutValue(direct.Backlogs(c)) },
-		"synchronous Accepted":      func(c context.Context) error { return withoutValue(direct.Accepted(c)) },
 		"synchronous Children": func(c context.Context) error {
 			return withoutValue(direct.Children(c, store.ChildQuery{ParentID: "a"}))
 		},

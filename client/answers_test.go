@@ -211,7 +211,6 @@ func useStore(t *testing.T, s *store.Store, id string, limit time.Duration, pass
 		"List":          func(ctx context.Context) error { _, err := s.List(ctx, store.ListQuery{}); return err },
 		"DueTimers":     func(ctx context.Context) error { _, err := s.DueTimers(ctx, store.TimerQuery{}); return err },
 		"PendingOutbox": func(ctx context.Context) error { _, err := s.PendingOutbox(ctx, store.OutboxQuery{}); return err },
-		"Backlogs":      func(ctx context.Context) error { _, err := s.Backlogs(ctx); return err },
 	} {
 		began := time.Now()
 		err := call(within(t, limit))

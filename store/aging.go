@@ -18,9 +18,6 @@ const (
 	maxReplyWait = 5 * time.Minute
 )
 
-// HasStrictLimit reports whether the user has chosen the time limit.
-func (b bridge) HasStrictLimit() bool { return b.s.hasStrictLimit }
-
 // MaxWait returns how long a prepared write stays valid.
 func (bridge) MaxWait(w *Write) time.Duration {
 	commitsReplies := w.IsCommit() && w.encoded.SideEffects != nil && len(w.encoded.Replies) > 0

@@ -215,7 +215,7 @@ type InboxEntry struct {
 	// may handle it, for example because the owner has no handler or no free worker for it. To read
 	// the delegated events of all slots, include -1 in [InboxQuery.Slots].
 	Passed bool
-	// Replayed reports whether [Store.Replay] has requeued the event.
+	// Replayed reports whether an operator's replay has requeued the event.
 	Replayed bool `json:",omitempty"`
 	// Err is an [*InvalidDataError] if the stored event cannot be decoded. Event is then empty.
 	Err error

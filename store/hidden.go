@@ -7,7 +7,6 @@ import (
 
 	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/internal/sql/cleanup"
-	"github.com/quorate/quorate/internal/sql/facts"
 	"github.com/quorate/quorate/internal/sql/plan"
 	"github.com/quorate/quorate/internal/sql/rivals"
 	"github.com/quorate/quorate/store/engine"
@@ -32,8 +31,14 @@ type (
 // bridge holds the methods of a Store that only this module may call.
 type bridge struct{ s *Store }
 
-// MaxState returns the store's [Limits.MaxState].
-func (b bridge) MaxState() int { return b.s.limits.MaxState }
+type allLimits struct {
+	Limits
+	// HasStrictTimeLimit reports whether the user has chosen the time limit.
+	HasStrictTimeLimit bool
+}
+
+// Limits returns those with which the store was opened.
+func (b bridge) Limits() allLimits { return allLimits{b.s.limits, b.s.hasStrictLimit} }
 
 // Check returns the error with which a commit would be refused for one of these labels or events.
 func (b bridge) Check(labels []Label, sends []Send) error {
@@ -170,9 +175,4 @@ func (b bridge) Poll(ctx context.Context, before []engine.Statement, q InboxQuer
 			return p, nil
 		}
 	}
-}
-
-// StuckEvents is like FailedEvents, but also counts an event as retrying if its handler hangs.
-func (b bridge) StuckEvents(ctx context.Context, q FailedQuery) ([]FailedGroup, bool, error) {
-	return b.s.failedEvents(ctx, q, `(`+isRetried+` OR `+facts.SQLIsHung(b.s.traits.Dialect, "q")+`)`)
 }

@@ -164,14 +164,14 @@ func entriesIn(res *engine.Result, parked bool) ([]InboxEntry, error) {
 		e.DefinitionID, _ = row[sent[1]].Bytes()
 		e.ExecutionID, _ = row[sent[2]].Bytes()
 		if due, _ := row[sent[3]].Int(); due == passed {
-			e.Passed, e.At = true, fromMillis(row[sent[7]])
+			e.Passed, e.At = true, inboxrow.Time(row[sent[7]])
 		} else {
-			e.At = fromMillis(row[sent[3]])
+			e.At = inboxrow.Time(row[sent[3]])
 		}
 		e.wasDue, _ = row[sent[7]].Int()
 		e.Name, _ = row[sent[4]].Bytes()
 		e.Attempts, e.Crashes = counterOf(row[tried[0]]), counterOf(row[tried[1]])
-		e.RetryAt = fromMillis(row[tried[2]])
+		e.RetryAt = inboxrow.Time(row[tried[2]])
 		e.Error, _ = row[tried[3]].Bytes()
 		e.Parked, e.Replayed = parked, counterOf(row[tried[4]]) > 0
 		e.ExhaustedAfter = counterOf(row[tried[5]])
@@ -364,54 +364,4 @@ func (b bridge) PrepareDefer(e InboxEntry) *Write {
 	}
 	size := 128 + len(d.Error) + len(d.ExhaustedBy) + len(d.EarlierErrors) + len(d.Execution) + len(d.Fingerprint)
 	return &Write{encoded: plan.Write{Kind: plan.KindDefer, Plain: &plan.Plain{Defer: &d}}, size: int32(size)}
-}
-
-// Replay requeues parked events (dead letters), so that they are handled again. seqs are their
-// [InboxEntry.Seq] values. A requeued event is handled before its execution's other waiting events,
-// and keeps its id and checkpoints.
-//
-// Events that are missing or not parked are ignored, so Replay is safe to retry. It blocks for at
-// most the store's time limit, and returns the errors of the engine's Exec.
-func (s *Store) Replay(ctx context.Context, seqs ...int64) error {
-	return bridge{s}.ReplayMarking(ctx, seqs, nil, "")
-}
-
-// ReplayMarking is [Store.Replay] that puts mark before the errors of the events in marked, a subset of seqs.
-func (b bridge) ReplayMarking(ctx context.Context, seqs, marked []int64, mark string) error {
-	s := b.s
-	if len(seqs) == 0 {
-		return nil
-	}
-	args := query.Args(engine.Int, seqs...)
-	parked := ` FROM quorate_inbox WHERE parked+0=1 AND seq IN (` + query.Marks(len(seqs)) + `)`
-	// They are due since long ago, so they go before all others of their executions.
-	// They arrive anew, or they would count as late for the time in which they were parked.
-	insert := `INSERT INTO quorate_inbox(definition_id,execution_id,slot,due,replayed,arrived,event,checkpoints,attempts,exhausted_after,exhausted_by,earlier_errors)` +
-		` SELECT definition_id,execution_id,slot,1,1,CAST(? AS BIGINT),event,checkpoints,exhausted_after,exhausted_after,` +
-		`CASE WHEN exhausted_after>0 THEN exhausted_by END,` + inboxrow.SQLReplayedErrors(s.traits.Dialect)
-	now := []engine.Value{engine.Int(clock.Now(s.eng).UnixMilli())}
-	stmts := []engine.Statement{
-		{Name: "replay", SQL: insert + parked + ` ORDER BY seq`, Args: slices.Concat(now, args)},
-		{Name: "replay", SQL: `DELETE` + parked, Args: args},
-	}
-	if s.traits.Dialect == engine.PostgreSQL {
-		// Another one may replay the same events meanwhile, so only one gets the rows.
-		stmts = []engine.Statement{
-			{Name: "replay", SQL: `WITH w AS (DELETE` + parked + ` RETURNING seq,definition_id,execution_id,slot,event,checkpoints,exhausted_after,exhausted_by,error,earlier_errors) ` + insert + ` FROM w ORDER BY seq`, Args: slices.Concat(args, now)},
-		}
-	}
-	if len(marked) > 0 {
-		stmts = slices.Insert(stmts, 0, engine.Statement{
-			Name: "replay",
-			SQL:  `UPDATE quorate_inbox SET error=CAST(? AS TEXT)||error WHERE parked+0=1 AND seq IN (` + query.Marks(len(marked)) + `)`,
-			Args: slices.Concat([]engine.Value{engine.Text(mark)}, query.Args(engine.Int, marked...)),
-		})
-	}
-	if n, ok := s.eng.(engine.Notifier); ok {
-		stmts = append(stmts, n.Notification(InboxChannel))
-	}
-	if _, err := s.exec(ctx, stmts); err != nil {
-		return fmt.Errorf("replay events: %w", err)
-	}
-	return nil
 }

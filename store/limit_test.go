@@ -72,7 +72,6 @@ func TestWritesOutsideOfBatchesEndWithTheStoresTimeLimit(t *testing.T) {
 		s := fakeStore(eng)
 		s.eng = silentEngine{eng}
 		for name, write := range map[string]func(context.Context) error{
-			"Replay": func(ctx context.Context) error { return s.Replay(ctx, 1) },
 			"FreeKey": func(ctx context.Context) error {
 				return bridge{s: s}.FreeKey(ctx, "key", &Send{ExecutionID: "x"}, "call", "{}")
 			},

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/internal/json/jsontext"
-	"github.com/quorate/quorate/store/engine"
+	"github.com/quorate/quorate/internal/sql/inboxrow"
 )
 
 // In Go a time is a [time.Time]. How it is stored depends on the place, and other services read and write some of
@@ -24,8 +24,8 @@ import (
 // Times that others have written may be beyond those of the years 1 to 9999, which are all that JSON
 // can express. The first and the last of these stand for them, in milliseconds since 1970.
 const (
-	firstMilli = -62_135_596_799_000
-	lastMilli  = 253_402_300_799_000
+	firstMilli = inboxrow.FirstMilli
+	lastMilli  = inboxrow.LastMilli
 )
 
 // seconds is a time that a document holds so, or null for the zero time.
@@ -106,16 +106,4 @@ func dueMillis(at time.Time) int64 {
 		return 1
 	}
 	return max(millis(at), passed+1)
-}
-
-func fromMillis(v engine.Value) time.Time {
-	ms, isInt := v.Int()
-	if !isInt { // SQLite keeps a fraction that another service wrote
-		f, _ := v.Float()
-		ms = int64(math.Ceil(min(max(f, firstMilli), lastMilli)))
-	}
-	if ms == 0 {
-		return time.Time{}
-	}
-	return time.UnixMilli(min(max(ms, firstMilli), lastMilli)).UTC()
 }

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/actor/fleet/internal/tables"
 	"github.com/quorate/quorate/internal/base/faketime"
 	"github.com/quorate/quorate/internal/testing/wire"
 	"github.com/quorate/quorate/store"
@@ -26,7 +27,7 @@ func TestActionOnMany(t *testing.T) {
 		if _, _, err := f.Find(t.Context(), store.ListQuery{}, -1); !errors.Is(err, store.ErrInvalid) {
 			t.Errorf("a negative limit: %v", err)
 		}
-		before, err := f.Store().Sync().Accepted(t.Context())
+		before, err := tables.Inbox{Store: f.Store().Sync()}.Accepted(t.Context())
 		must(t, err)
 		for i := range 10 {
 			kind := "item"
@@ -35,7 +36,7 @@ func TestActionOnMany(t *testing.T) {
 			}
 			send(t, f, fmt.Sprint("o-", i), kind, item{1})
 		}
-		after, err := f.Store().Sync().Accepted(t.Context())
+		after, err := tables.Inbox{Store: f.Store().Sync()}.Accepted(t.Context())
 		must(t, err)
 		if after-before != 10 {
 			t.Errorf("%d events were accepted, then %d", before, after)

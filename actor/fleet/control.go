@@ -117,8 +117,8 @@ func (f *Fleet) Parked(ctx context.Context, after int64, limit int) ([]store.Inb
 // events, and then returns an error that matches [store.ErrConflict] and gives the reason.
 //
 // Replay drops some events with a warning instead of retrying them: cancelled events, and the timers and
-// cancellation requests of a run that has ended. It works in batches of 500, and returns the same errors as
-// [store.Store.Replay].
+// cancellation requests of a run that has ended. It works in batches of 500, is safe to repeat, and
+// otherwise returns the engine's errors.
 func (f *Fleet) Replay(ctx context.Context, seqs ...int64) error {
 	return f.menderOfNamed().ReplayOrRefuse(ctx, seqs...)
 }

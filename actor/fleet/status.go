@@ -19,6 +19,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/report/standing"
 	"github.com/quorate/quorate/actor/fleet/internal/report/words"
 	"github.com/quorate/quorate/actor/fleet/internal/rules/lifecycle"
+	"github.com/quorate/quorate/actor/fleet/internal/tables"
 	"github.com/quorate/quorate/internal/base/errortext"
 	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/internal/sql/inboxrow"
@@ -121,7 +122,7 @@ func (f *Fleet) Status(ctx context.Context) ([]Status, error) {
 
 // standing is Status without Cleanup.
 func (f *Fleet) standing(ctx context.Context) ([]Status, error) {
-	backlogs, err := f.store.Sync().Backlogs(ctx)
+	backlogs, err := tables.Inbox{Store: f.store.Sync()}.Backlogs(ctx, f.process.Log)
 	if err != nil {
 		return nil, err
 	}

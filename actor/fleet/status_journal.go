@@ -13,6 +13,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/actor/fleet/internal/format/runlog"
 	"github.com/quorate/quorate/actor/fleet/internal/rules/lifecycle"
+	"github.com/quorate/quorate/actor/fleet/internal/tables"
 	"github.com/quorate/quorate/store"
 )
 
@@ -104,7 +105,7 @@ func (f *Fleet) readRun(ctx context.Context, x *store.Execution) (*storedRun, er
 	}
 	r := &storedRun{x: x}
 	if r.header, _, r.broken = runlog.HeaderOf(x); r.broken == nil {
-		r.entries, r.broken = runlog.Read(ctx, f.store.Sync(), x, r.header.Entries)
+		r.entries, r.broken = tables.ReadJournal(ctx, f.store.Sync(), x, r.header.Entries)
 		r.entries = runlog.WithoutFence(r.entries)
 	}
 	if r.broken != nil && !errors.Is(r.broken, store.ErrInvalidData) {

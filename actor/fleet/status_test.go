@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/actor/fleet/internal/tables"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 	"github.com/quorate/quorate/store/sqlite"
@@ -81,11 +82,11 @@ func TestStatusAndInspect(t *testing.T) {
 			s := of()
 			return s.Due.N == 0 && s.Late() == 0 && s.Retrying.N == 1 && s.Parked.N == 1 && s.Delayed.N == 2 && s.Running.N == 3 && s.Processes == 1 && s.Slots == store.Slots
 		})
-		groups, more, err := other.Store().Sync().FailedEvents(t.Context(), store.FailedQuery{Error: "bank 9 is closed"})
+		groups, more, err := tables.Inbox{Store: other.Store().Sync()}.FailedEvents(t.Context(), tables.FailedQuery{Error: "bank 9 is closed"})
 		if err != nil || more || len(groups) != 1 || groups[0].Error != "bank 8 is closed" || len(groups[0].Seqs) != 1 {
 			t.Errorf("%v, %v, %v", groups, more, err)
 		}
-		groups, _, err = other.Store().Sync().FailedEvents(t.Context(), store.FailedQuery{Retrying: true, DefinitionID: "order"})
+		groups, _, err = tables.Inbox{Store: other.Store().Sync()}.FailedEvents(t.Context(), tables.FailedQuery{Retrying: true, DefinitionID: "order"})
 		if err != nil || len(groups) != 1 || groups[0].Error != "bank 7 is closed" {
 			t.Errorf("%v, %v", groups, err)
 		}

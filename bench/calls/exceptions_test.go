@@ -17,7 +17,7 @@ import (
 var exempt = map[string][]string{
 	"a write of a synchronous store, which sends its own request by design": {
 		"store.Store.AckOutbox", "store.Store.AckSpawn", "store.Store.AppendTrace", "store.Store.Commit", "store.Store.Delete",
-		"store.Store.DeleteTimer", "store.Store.Replay", "store.Store.Save", "store.Store.Update",
+		"store.Store.DeleteTimer", "store.Store.Save", "store.Store.Update",
 		"workspace.Store.Append", "workspace.Store.SaveCursor", "workspace.Store.Transact",
 	},
 	"an operator's bulk action, which takes any number of events in one call":            {"fleet.Fleet.Discard", "fleet.Fleet.Replay"},
@@ -26,7 +26,7 @@ var exempt = map[string][]string{
 	"searches a backlog, because a plain event has no index by id": {
 		"fleet.Fleet.MendJob", "fleet.Fleet.Terminate/queued", "store.Store.Waiting",
 	},
-	"an operator's report, which counts thousands of rows": {"fleet.Fleet.Inspect", "store.Store.Backlogs", "store.Store.Errors"},
+	"an operator's report, which counts thousands of rows": {"fleet.Fleet.Inspect", "store.Store.Errors"},
 }
 
 // unmeasured lists, by reason, the calls that take a context and have no row.

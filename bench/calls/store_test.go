@@ -150,9 +150,5 @@ func storeCalls(m *meter) {
 	m.row("store.Store.Inbox", func(i int) error { return into(&events[i])(s.Inbox(ctx, eventsOf(id("x", i)))) })
 	m.sizedRow("store.Store.Waiting", func(i int) error { return errOf(s.Waiting(ctx, id("x", i), "d")) })
 	m.row("store.Store.Checkpoints", func(i int) error { return errOf(s.Checkpoints(ctx, events[i][0], "")) })
-	m.row("store.Store.FailedEvents", func(i int) error { return errOf2(s.FailedEvents(ctx, store.FailedQuery{ExecutionID: id("x", i)})) })
-	m.row("store.Store.Replay", func(i int) error { return s.Replay(ctx, events[i][0].Seq) })
-	m.row("store.Store.Backlogs", func(int) error { return errOf(s.Backlogs(ctx)) })
-	m.row("store.Store.Accepted", func(int) error { return errOf(s.Accepted(ctx)) })
 	m.row("store.Store.Delete", func(i int) error { return s.Delete(ctx, loaded[i]) })
 }

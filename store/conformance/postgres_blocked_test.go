@@ -18,6 +18,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/internal/base/heldup"
 	"github.com/quorate/quorate/internal/base/hidden"
+	"github.com/quorate/quorate/internal/sql/inboxrow"
 	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/coordination"
@@ -213,7 +214,10 @@ var ways = []way{
 		must(j.app.Exec(j.ctx, "UPDATE quorate_inbox SET parked=1"))(j)
 		j.hold("SELECT FROM quorate_inbox FOR UPDATE")
 	}, write: func(j *jam, i int) begun {
-		return inBackground(func() error { return j.s.Sync().Replay(j.ctx, int64(i+1)) })
+		return inBackground(func() error {
+			_, err := hidden.Of(j.s.Sync()).Tables().DB().Exec(j.ctx, inboxrow.Replay(engine.PostgreSQL, time.Now(), []int64{int64(i + 1)}, nil, ""))
+			return err
+		})
 	}},
 	{name: "log", prepare: (*jam).holdWorkspaces, write: func(j *jam, i int) begun { return await(j, j.log.Append(j.ctx, spaceOf(i), entryOf("e"))) }},
 	{name: "append", single: true, prepare: (*jam).holdWorkspaces, write: func(j *jam, i int) begun {

@@ -147,7 +147,6 @@ func FuzzStore(f *testing.F) {
 			"Load":      func(ctx context.Context) error { _, err := s.LoadForEvent(ctx, first.ID, "e"); return err },
 			"List":      func(ctx context.Context) error { _, err := s.List(ctx, store.ListQuery{}); return err },
 			"DueTimers": func(ctx context.Context) error { _, err := s.DueTimers(ctx, store.TimerQuery{}); return err },
-			"Backlogs":  func(ctx context.Context) error { _, err := s.Backlogs(ctx); return err },
 		} {
 			ctx, cancel := context.WithTimeout(t.Context(), 300*time.Millisecond)
 			began := time.Now()

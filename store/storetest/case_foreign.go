@@ -46,30 +46,15 @@ var foreignCases = []storeCase{
 		e.saveForeign("x", `"status":"FAILED","error":"order 17 is gone"`)
 		e.wantPages(store.ListQuery{Error: "order 17 is gone"}, []string{"x"})
 	}},
-	{promise: "an event has a time of arrival, and so it can be late", run: func(e *env) {
+	{promise: "an event has a time of arrival, unless each node would read its own clock", run: func(e *env) {
 		e.insertEvent("x", "0", `{"id":"a","kind":"k"}`)
+		at := e.inbox(store.InboxQuery{}, 1)[0].Event.CreatedTime
 		if e.st.Traits().Name == "rqlite" {
 			if n := e.number(`SELECT arrived AS n FROM quorate_inbox`); n != 0 {
 				e.Errorf("a node stamped %d by its own clock", n)
 			}
-			_, err := e.st.Backlogs(e.ctx)
-			e.must(err)
-		}
-		backlogs, err := e.st.Backlogs(e.ctx)
-		e.must(err)
-		for _, at := range []time.Time{backlogs[0].DueSince, e.inbox(store.InboxQuery{}, 1)[0].Event.CreatedTime} {
-			if time.Since(at).Abs() > caseLimit {
-				e.Errorf("it arrived at %v", at)
-			}
-		}
-
-		e.foreign(`UPDATE quorate_inbox SET arrived=0`)
-		behind := store.Event{ID: "b", CreatedTime: atSecond(1.6e9)}
-		e.apply(e.st.PrepareSend(store.Send{DefinitionID: "d", ExecutionID: "y", Event: behind}))
-		backlogs, err = e.st.Backlogs(e.ctx)
-		e.must(err)
-		if got := backlogs[0].DueSince; !got.Equal(behind.CreatedTime) {
-			e.Errorf("behind an event without a time: due since %v", got)
+		} else if time.Since(at).Abs() > caseLimit {
+			e.Errorf("it arrived at %v", at)
 		}
 	}},
 	{promise: "a row that cannot be scheduled is parked with the cause", run: func(e *env) {
@@ -116,7 +101,7 @@ var foreignCases = []storeCase{
 		e.apply(hidden.Of(e.st).PrepareDefer(entry), nil)
 		send()
 		e.inbox(store.InboxQuery{}, 0)
-		e.must(e.st.Replay(e.ctx, entry.Seq))
+		e.replay(entry.Seq)
 		e.ok(e.Commit(e.ctx, taking(execution("x"), &e.inbox(store.InboxQuery{}, 1)[0])))
 		send()
 		e.inbox(store.InboxQuery{}, 0)

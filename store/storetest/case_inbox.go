@@ -157,7 +157,7 @@ var inboxCases = []storeCase{
 				e.Errorf("%d crashes, want %d", got, crashes)
 			}
 		}
-		e.must(e.st.Replay(e.ctx, entry.Seq))
+		e.replay(entry.Seq)
 		if got := e.inbox(store.InboxQuery{}, 1)[0].Crashes; got != 0 {
 			e.Errorf("%d crashes after a replay", got)
 		}

@@ -10,6 +10,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/quorate/quorate/internal/sql/inboxrow"
 	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
@@ -119,6 +120,13 @@ func (e *env) foreign(sql string, args ...any) {
 	if _, err := e.db.Engine.Exec(e.ctx, []engine.Statement{statement(sql, args...)}); err != nil {
 		e.Fatalf("foreign writer: %s: %v", sql, err)
 	}
+}
+
+// replay requeues a parked event, as a fleet does.
+func (e *env) replay(seq int64) {
+	e.Helper()
+	_, err := e.db.Engine.Exec(e.ctx, inboxrow.Replay(e.st.Traits().Dialect, time.Now(), []int64{seq}, nil, ""))
+	e.must(err)
 }
 
 // define creates tables as others would.

@@ -11,6 +11,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/ops/oncall"
 	"github.com/quorate/quorate/actor/fleet/internal/ops/selection"
 	"github.com/quorate/quorate/actor/fleet/internal/report/words"
+	"github.com/quorate/quorate/actor/fleet/internal/tables"
 	"github.com/quorate/quorate/internal/base/errortext"
 	"github.com/quorate/quorate/internal/sql/inboxrow"
 	"github.com/quorate/quorate/store"
@@ -45,7 +46,7 @@ func retrying(c *call) error {
 func (c *call) showFailed(first bool) error {
 	q := c.eventQuery()
 	q.Limit = max(searchedToShow, c.limit)
-	groups, more, err := c.Store().Sync().FailedEvents(c, q)
+	groups, more, err := tables.Inbox{Store: c.Store().Sync()}.FailedEvents(c, q)
 	if err != nil {
 		return err
 	}
@@ -89,7 +90,7 @@ func (c *call) showFailed(first bool) error {
 	return nil
 }
 
-func (c *call) showGroups(groups []store.FailedGroup) error {
+func (c *call) showGroups(groups []tables.FailedGroup) error {
 	captions := selection.Captions(groups) // A filter also reaches the groups that -limit leaves out.
 	groups = firstGroups(c, groups)
 	if c.json {
@@ -144,7 +145,7 @@ func (c *call) showGroups(groups []store.FailedGroup) error {
 }
 
 // canMend reports whether mend takes the filters of a group, and would try its latest event again.
-func (c *call) canMend(g store.FailedGroup, latest []store.InboxEntry) (bool, error) {
+func (c *call) canMend(g tables.FailedGroup, latest []store.InboxEntry) (bool, error) {
 	hasOnlyEventFilter := g.DefinitionID == "" || c.exec != ""
 	if hasOnlyEventFilter || len(latest) == 0 {
 		return false, nil
@@ -308,7 +309,7 @@ func (c *call) warnOfReplay(seqs []int64) error {
 func (c *call) selectedEvents() ([]int64, error) {
 	q := c.eventQuery()
 	q.Limit, q.ByText = searchedToChange, q.Error+q.Contains != ""
-	groups, more, err := c.Store().Sync().FailedEvents(c, q)
+	groups, more, err := tables.Inbox{Store: c.Store().Sync()}.FailedEvents(c, q)
 	if more {
 		c.note("Only the latest %s events were searched; there are more.", words.Thousands(q.Limit))
 	}

@@ -15,6 +15,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/actor/fleet/internal/ops/selection"
 	"github.com/quorate/quorate/actor/fleet/internal/report/words"
+	"github.com/quorate/quorate/actor/fleet/internal/tables"
 	"github.com/quorate/quorate/internal/base/duration"
 	"github.com/quorate/quorate/store"
 )
@@ -234,8 +235,8 @@ func (f *flags) query() selection.Executions {
 }
 
 // eventQuery returns the filters for events.
-func (f *flags) eventQuery() store.FailedQuery {
-	return store.FailedQuery{Retrying: f.retrying, DefinitionID: f.definition, ExecutionID: f.exec, IDPrefix: f.prefix, Error: f.errorText, Exact: f.exact, Contains: f.contains}
+func (f *flags) eventQuery() tables.FailedQuery {
+	return tables.FailedQuery{Retrying: f.retrying, DefinitionID: f.definition, ExecutionID: f.exec, IDPrefix: f.prefix, Error: f.errorText, Exact: f.exact, Contains: f.contains}
 }
 
 // filtered reports whether any flag selects executions or events.

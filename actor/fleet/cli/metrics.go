@@ -46,7 +46,7 @@ const metricsInterval = 5 * time.Second
 func newMetrics(f *fleet.Fleet) *metrics {
 	m := &metrics{look: func(ctx context.Context) ([]fleet.Status, int64, error) {
 		all, err := f.Status(ctx)
-		n, err2 := f.Store().Sync().Accepted(ctx)
+		n, err2 := tables.Inbox{Store: f.Store().Sync()}.Accepted(ctx)
 		return all, n, errors.Join(err, err2)
 	}}
 	m.lookAtDemand = func(ctx context.Context) (map[string]int64, error) { return tables.Demand(ctx, f.Store().Sync()) }

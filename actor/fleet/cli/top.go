@@ -14,6 +14,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/internal/admin/joblist"
 	"github.com/quorate/quorate/actor/fleet/internal/ops/oncall"
+	"github.com/quorate/quorate/actor/fleet/internal/tables"
 	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/store"
 )
@@ -98,7 +99,8 @@ func (c *call) look(ctx context.Context, exact *joblist.ExactCounts) (l look, er
 	if l.queues, err = hidden.Of(c.Fleet).StoreQueues(ctx, l.all); err != nil {
 		return l, err
 	}
-	if l.sent, err = c.Store().Sync().Accepted(ctx); err != nil {
+	inbox := tables.Inbox{Store: c.Store().Sync()}
+	if l.sent, err = inbox.Accepted(ctx); err != nil {
 		return l, err
 	}
 	l.at = time.Now()

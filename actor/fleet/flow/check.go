@@ -11,6 +11,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/effects"
 	"github.com/quorate/quorate/actor/fleet/internal/executor/turn"
 	"github.com/quorate/quorate/actor/fleet/internal/format/runlog"
+	"github.com/quorate/quorate/actor/fleet/internal/tables"
 	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/store"
 )
@@ -219,7 +220,7 @@ func (w *workflow) readSteady(ctx context.Context, id string) (x *store.Executio
 		if h, _, err = runlog.HeaderOf(x); err != nil {
 			return nil, h, nil, err
 		}
-		entries, err = runlog.Read(ctx, s, x, h.Entries)
+		entries, err = tables.ReadJournal(ctx, s, x, h.Entries)
 		now, failure := s.Load(ctx, id)
 		if failure != nil {
 			return nil, h, nil, failure

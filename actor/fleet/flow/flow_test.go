@@ -16,6 +16,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/flow"
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/actor/fleet/internal/format/runlog"
+	"github.com/quorate/quorate/actor/fleet/internal/tables"
 	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
@@ -119,7 +120,7 @@ func journalOfRun(t *testing.T, f *fleet.Fleet, id string) map[string]*runlog.En
 	must(t, err)
 	h, _, err := runlog.HeaderOf(x)
 	must(t, err)
-	entries, err := runlog.Read(t.Context(), f.Store().Sync(), x, h.Entries)
+	entries, err := tables.ReadJournal(t.Context(), f.Store().Sync(), x, h.Entries)
 	must(t, err)
 	byName := make(map[string]*runlog.Entry)
 	for _, e := range entries {

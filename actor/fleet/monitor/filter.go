@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet/internal/ops/selection"
-	"github.com/quorate/quorate/store"
+	"github.com/quorate/quorate/actor/fleet/internal/tables"
 )
 
 // The names of the values that select executions, and of those that select events.
@@ -94,13 +94,13 @@ func (r *request) errorFilter() (whole, part string) {
 }
 
 // eventQuery returns the events that the request selects.
-func (r *request) eventQuery() (store.FailedQuery, error) {
+func (r *request) eventQuery() (tables.FailedQuery, error) {
 	state := r.Get("state")
 	if state != "" && state != "parked" && state != "retrying" {
-		return store.FailedQuery{}, badRequest("There is no state “%s”: use parked or retrying.", state)
+		return tables.FailedQuery{}, badRequest("There is no state “%s”: use parked or retrying.", state)
 	}
 	whole, part := r.errorFilter()
-	return store.FailedQuery{Retrying: state == "retrying", DefinitionID: r.Get("definition"), ExecutionID: r.Get("execution"), IDPrefix: r.Get("prefix"),
+	return tables.FailedQuery{Retrying: state == "retrying", DefinitionID: r.Get("definition"), ExecutionID: r.Get("execution"), IDPrefix: r.Get("prefix"),
 		Error: whole, Contains: part, Exact: r.Get("match") == "exact"}, r.checkFilters(eventFilters)
 }
 

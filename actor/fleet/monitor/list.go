@@ -97,13 +97,13 @@ func (r *request) definitions() ([]string, error) {
 }
 
 // failedEvents returns the events that the request selects, the latest first.
-func (r *request) failedEvents(limit int) (seqs []int64, groups []store.FailedGroup, more bool, err error) {
+func (r *request) failedEvents(limit int) (seqs []int64, groups []tables.FailedGroup, more bool, err error) {
 	q, err := r.eventQuery()
 	if err != nil {
 		return nil, nil, false, err
 	}
 	q.Limit, q.ByText = limit, true
-	groups, more, err = r.h.fleet.Store().Sync().FailedEvents(r.Context(), q)
+	groups, more, err = tables.Inbox{Store: r.h.fleet.Store().Sync()}.FailedEvents(r.Context(), q)
 	seqs = selection.Seqs(groups)
 	slices.Reverse(seqs)
 	return seqs, groups, more, err

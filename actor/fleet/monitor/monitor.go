@@ -23,6 +23,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/internal/admin/joblist"
 	"github.com/quorate/quorate/actor/fleet/internal/ops/oncall"
+	"github.com/quorate/quorate/actor/fleet/internal/tables"
 	"github.com/quorate/quorate/internal/base/errortext"
 	"github.com/quorate/quorate/internal/base/option"
 	"github.com/quorate/quorate/store"
@@ -108,7 +109,7 @@ func New(f *fleet.Fleet, opts ...Option) (*Handler, error) {
 	h.log = cmp.Or(h.log, slog.Default())
 	// A first look opens the connections that the first viewer would have to wait for.
 	look := func(ctx context.Context) { _, _ = h.recent.get(ctx, keptFor, h.look) }
-	h.traffic.start(look, f.Store().Sync().Accepted)
+	h.traffic.start(look, tables.Inbox{Store: f.Store().Sync()}.Accepted)
 	return h, nil
 }
 

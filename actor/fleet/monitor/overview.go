@@ -14,6 +14,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/ops/oncall"
 	"github.com/quorate/quorate/actor/fleet/internal/ops/selection"
 	"github.com/quorate/quorate/actor/fleet/internal/report/words"
+	"github.com/quorate/quorate/actor/fleet/internal/tables"
 	"github.com/quorate/quorate/internal/base/errortext"
 	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/internal/sql/jobrows"
@@ -157,7 +158,7 @@ func (h *Handler) look(ctx context.Context) (_ *overview, err error) {
 	if err != nil {
 		return nil, err
 	}
-	parked, err := h.failing(ctx, "parked", store.FailedQuery{Limit: mostGrouped})
+	parked, err := h.failing(ctx, "parked", tables.FailedQuery{Limit: mostGrouped})
 	if err != nil {
 		return nil, err
 	}
@@ -173,7 +174,7 @@ func (h *Handler) look(ctx context.Context) (_ *overview, err error) {
 	for _, s := range o.Status {
 		o.Steps = append(o.Steps, s.FailingSteps.All()[:min(len(s.FailingSteps.All()), mostFailingSteps)]...)
 		if s.Retrying.N > 0 {
-			more, err := h.failing(ctx, "retrying", store.FailedQuery{Retrying: true, DefinitionID: s.DefinitionID, Limit: lookedAt})
+			more, err := h.failing(ctx, "retrying", tables.FailedQuery{Retrying: true, DefinitionID: s.DefinitionID, Limit: lookedAt})
 			if err != nil {
 				return nil, err
 			}
@@ -247,8 +248,8 @@ func (o *overview) readLastHour(ctx context.Context, s *store.Store) error {
 }
 
 // failing returns the latest events that have failed, by error.
-func (h *Handler) failing(ctx context.Context, kind string, q store.FailedQuery) (out []failing, err error) {
-	groups, more, err := h.fleet.Store().Sync().FailedEvents(ctx, q)
+func (h *Handler) failing(ctx context.Context, kind string, q tables.FailedQuery) (out []failing, err error) {
+	groups, more, err := tables.Inbox{Store: h.fleet.Store().Sync()}.FailedEvents(ctx, q)
 	for _, g := range groups {
 		_, codes := errortext.ParseFilter(g.Filter)
 		out = append(out, failing{

@@ -10,6 +10,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/data/replies"
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/actor/fleet/internal/format/runlog"
+	"github.com/quorate/quorate/actor/fleet/internal/tables"
 	"github.com/quorate/quorate/store"
 )
 
@@ -92,7 +93,7 @@ func (r *request) readProducers(v *one) (p producers, err error) {
 		return p, nil
 	}
 	header, _, _ := runlog.HeaderOf(v.Execution) // the page reports a broken journal
-	entries, err := runlog.Read(r.Context(), r.h.fleet.Store().Sync(), v.Execution, header.Entries)
+	entries, err := tables.ReadJournal(r.Context(), r.h.fleet.Store().Sync(), v.Execution, header.Entries)
 	if err != nil && !errors.Is(err, store.ErrInvalidData) {
 		return p, err
 	}

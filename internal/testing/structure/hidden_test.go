@@ -7,7 +7,7 @@ import (
 )
 
 // maxHiddenMethods is the bound that DESIGN.md sets for the synchronous store. Lower it when you remove a method.
-const maxHiddenMethods = 48
+const maxHiddenMethods = 43
 
 var hiddenMethod = regexp.MustCompile(`(?m)^func \((\w+ )?bridge\) `)
 
@@ -19,6 +19,6 @@ func TestTheStoreGainsNoHiddenMethods(t *testing.T) {
 		}
 	}
 	if n != maxHiddenMethods {
-		t.Errorf("the store has %d hidden methods, and should have %d: extend one instead of adding another", n, maxHiddenMethods)
+		t.Errorf("the store has %d hidden methods, and should have %d: put a query for the fleet or its operators in package tables", n, maxHiddenMethods)
 	}
 }

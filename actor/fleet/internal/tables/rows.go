@@ -16,7 +16,18 @@ const onCall = "on call"
 
 // byKey returns the store for reads that find their rows by a key. Concurrent ones share requests, so a read that may go
 // through a backlog must not use it.
-func byKey(s *store.Store) query.Store { return hidden.Of(s).Lookups() }
+func byKey(s *store.Store) query.Store { return hidden.Of(s).Tables().ByKey() }
+
+// query reads through the store, so that it fails like [store.Store.List].
+func (t Inbox) query(ctx context.Context, stmts []engine.Statement) ([]engine.Result, error) {
+	return hidden.Of(t.Store).Tables().DB().Query(ctx, stmts)
+}
+
+// intOf also reads PostgreSQL's sums of integers, which are not integers.
+func intOf(v engine.Value) int {
+	n, _ := v.Float()
+	return int(n)
+}
 
 // each turns rows into values. It returns nil if there are none.
 func each[T any](rows []query.Row, read func(query.Row) T) (values []T) {

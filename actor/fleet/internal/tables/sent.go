@@ -1,9 +1,12 @@
 package tables
 
 import (
+	"context"
 	"slices"
 	"strings"
 
+	"github.com/quorate/quorate/internal/base/hidden"
+	"github.com/quorate/quorate/internal/sql/cleanup"
 	"github.com/quorate/quorate/internal/sql/query"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
@@ -28,4 +31,9 @@ func removeTokensSQL(d engine.Dialect, n int) string {
 	// rows, that seems cheaper than several looks into the index. The last condition makes the planner expect only one.
 	return `WITH w(token) AS (VALUES (?)` + strings.Repeat(`,(?)`, n-1) + `)` +
 		` DELETE FROM quorate_sent s USING w WHERE s.token=w.token AND 0*length(w.token)=0`
+}
+
+// KeyTokens returns the rows of quorate_sent that stand for the keys of an execution's events. Some may be missing there.
+func KeyTokens(ctx context.Context, s *store.Store, id string) ([]string, error) {
+	return cleanup.KeyTokens(ctx, hidden.Of(s).Tables().DB(), id)
 }

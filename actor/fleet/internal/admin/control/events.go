@@ -14,6 +14,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/report/overtime"
 	"github.com/quorate/quorate/actor/fleet/internal/rules/fault"
 	"github.com/quorate/quorate/actor/fleet/internal/rules/lifecycle"
+	"github.com/quorate/quorate/actor/fleet/internal/tables"
 	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/store"
 )
@@ -51,7 +52,7 @@ func (o Operator) ReplayAndReport(ctx context.Context, seqs []int64, refused Ref
 		replayed = append(replayed, kept...)
 		accepted := o.acceptedAmong(parked, kept)
 		return untilKnown(ctx, func() error {
-			return hidden.Of(o.Store.Sync()).ReplayMarking(ctx, kept, accepted, record.AcceptedPrefix)
+			return tables.Inbox{Store: o.Store.Sync()}.Replay(ctx, kept, accepted)
 		})
 	})
 	if err != nil {

@@ -84,5 +84,5 @@ func (o Operator) storeJobRecord(x *store.Execution, kind cleanup.Kind, start *s
 	end := lifecycle.EndOfJob(x, start)
 	end.WithoutInput, end.WithKey = kind.Unrecorded, record.IsRetainedIfCancelled(&start.Event, kind.History)
 	record.MarkReusable(x)
-	record.KeepJob(x, end, hidden.Of(o.Store.Sync()).MaxState()/2)
+	record.KeepJob(x, end, hidden.Of(o.Store.Sync()).Limits().MaxState/2)
 }

@@ -58,7 +58,7 @@ func (c catalog) retryingRunsUpTo(ctx context.Context, s *store.Store, most int)
 // events that are due first, up to most.
 func idsWithFailedEvents(ctx context.Context, s *store.Store, definition string, most int) (ids []string, more bool, _ error) {
 	const perRequest = 100
-	groups, more, err := s.FailedEvents(ctx, store.FailedQuery{Retrying: true, DefinitionID: definition, Limit: most})
+	groups, more, err := tables.Inbox{Store: s}.FailedEvents(ctx, tables.FailedQuery{Retrying: true, DefinitionID: definition, Limit: most})
 	if err != nil {
 		return nil, false, err
 	}

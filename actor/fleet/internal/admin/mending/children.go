@@ -11,6 +11,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/actor/fleet/internal/format/runlog"
 	"github.com/quorate/quorate/actor/fleet/internal/process"
+	"github.com/quorate/quorate/actor/fleet/internal/tables"
 	"github.com/quorate/quorate/store"
 )
 
@@ -55,7 +56,7 @@ func (r *Retrier) isAwaited(ctx context.Context, x *store.Execution) (bool, erro
 // readReopened returns a run's journal exactly as it is stored, unlike [Run.Entries], and the entries that a retry
 // reopens.
 func (r *Retrier) readReopened(ctx context.Context, x *store.Execution, h runlog.Header) (journal, reopened []*runlog.Entry, _ error) {
-	journal, err := runlog.Read(ctx, r.Store.Sync(), x, h.Entries)
+	journal, err := tables.ReadJournal(ctx, r.Store.Sync(), x, h.Entries)
 	for _, e := range journal {
 		if _, found := slices.BinarySearch(h.Reopens, e.Index); found {
 			reopened = append(reopened, e)

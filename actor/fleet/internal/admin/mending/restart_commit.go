@@ -14,7 +14,6 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/process"
 	"github.com/quorate/quorate/actor/fleet/internal/rules/lifecycle"
 	"github.com/quorate/quorate/actor/fleet/internal/tables"
-	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/internal/sql/inboxrow"
 	"github.com/quorate/quorate/store"
 )
@@ -154,7 +153,7 @@ func revokeAnswers(step *effects.Step, s *Subject) {
 // freeKeys removes the Once keys and replies of the failed run, so that the restarted run can receive messages and
 // calls with the same keys.
 func (m Mender) freeKeys(ctx context.Context, step *effects.Step) error {
-	tokens, err := hidden.Of(m.Store.Sync()).KeyTokens(ctx, step.ID)
+	tokens, err := tables.KeyTokens(ctx, m.Store.Sync(), step.ID)
 	if len(tokens) == 0 {
 		return err
 	}

@@ -44,7 +44,7 @@ func (ex *Executor) recordFinishedJob(x *store.Execution, start *store.InboxEntr
 	end.Stack = cmp.Or(end.Stack, end.Last.Stack)
 	// The record may grow the execution to half of the size limit. The other half is left for the rest of the
 	// execution's JSON, and for what the job writes with its end.
-	maxBytes := hidden.Of(ex.store.Sync()).MaxState() / 2
+	maxBytes := hidden.Of(ex.store.Sync()).Limits().MaxState / 2
 	// Every job's id is reusable, so finishBatch would set this mark anyway. The mark and the record are in the same
 	// JSON object, and setting the mark first saves copying the record.
 	record.MarkReusable(x)

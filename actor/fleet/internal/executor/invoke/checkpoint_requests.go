@@ -216,7 +216,7 @@ func (cp *Checkpoints) rowsOf(b *bundles.Bundle) ([]store.Checkpoint, error) {
 	b.Attempt = cp.call.code.requestLog.Attempt()
 	b.Fallback = cp.isOnFailure()
 	// A row also stays well below the size limit for a state, which depends on the store.
-	maxRowBytes := min(maxPartBytes, hidden.Of(s).MaxState()/2)
+	maxRowBytes := min(maxPartBytes, hidden.Of(s).Limits().MaxState/2)
 	rows, err := b.Rows(maxRowBytes)
 	if err != nil {
 		return nil, fault.Permanent(err)

@@ -192,7 +192,7 @@ func (c *stepCursors) storeUnlessOversized(name string, v Value, memo *requestlo
 	if err != nil {
 		return fault.Permanent(err)
 	}
-	maxBytes := min(maxStepRequestBytes, hidden.Of(t.Process.Store.Sync()).MaxState()/4)
+	maxBytes := min(maxStepRequestBytes, hidden.Of(t.Process.Store.Sync()).Limits().MaxState/4)
 	hasRequests := len(c.requests[name]) > 0
 	if hasRequests && len(encoded) > maxBytes {
 		// The step is not failed, because it may well succeed without the cursor. If it fails later, the retry resumes

@@ -6,6 +6,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/executor/invoke"
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/actor/fleet/internal/format/runlog"
+	"github.com/quorate/quorate/actor/fleet/internal/tables"
 	"github.com/quorate/quorate/store"
 )
 
@@ -25,7 +26,7 @@ func (ex *executor) warnOfIgnoredInput(e *store.InboxEntry) {
 	}
 	// The journal's first entry is the run's start, from which the digest of its input comes.
 	const entriesToRead = 1
-	entries, err := runlog.Read(ex.ctx, ex.store.Sync(), x, entriesToRead)
+	entries, err := tables.ReadJournal(ex.ctx, ex.store.Sync(), x, entriesToRead)
 	if err != nil { // A warning is not worth delaying the event.
 		return
 	}

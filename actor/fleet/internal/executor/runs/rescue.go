@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/quorate/quorate/actor/fleet/internal/format/runlog"
+	"github.com/quorate/quorate/actor/fleet/internal/tables"
 	"github.com/quorate/quorate/store"
 )
 
@@ -75,7 +76,7 @@ func (ex *executor) storeMatchingOutcomes(x *store.Execution, outcomes []*runlog
 	if !isSameRun || len(outcomes) == 0 {
 		return err
 	}
-	stored, err := runlog.Read(ex.ctx, ex.store.Sync(), x, h.Entries)
+	stored, err := tables.ReadJournal(ex.ctx, ex.store.Sync(), x, h.Entries)
 	if err != nil {
 		return err
 	}

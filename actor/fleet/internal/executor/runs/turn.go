@@ -19,6 +19,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/format/runlog"
 	"github.com/quorate/quorate/actor/fleet/internal/rules/fault"
 	"github.com/quorate/quorate/actor/fleet/internal/sched/attempt"
+	"github.com/quorate/quorate/actor/fleet/internal/tables"
 	"github.com/quorate/quorate/store"
 )
 
@@ -60,7 +61,7 @@ func (t *runTurn) asTurn() turn.Turn {
 
 // Read implements [turn.Journal]. An unreadable journal parks the event, and any other error makes it wait.
 func (t *runTurn) Read(n int) ([]*runlog.Entry, error) {
-	entries, err := runlog.Read(t.executor.ctx, t.executor.store.Sync(), t.pending.Commit.Execution, n)
+	entries, err := tables.ReadJournal(t.executor.ctx, t.executor.store.Sync(), t.pending.Commit.Execution, n)
 	switch {
 	case err == nil:
 		return entries, nil

@@ -21,7 +21,7 @@ import (
 const maxBuffer = 1 << 10
 
 // bufferLimit leaves most of a small MaxState to the rest of the execution.
-func bufferLimit(s *store.Store) int { return min(maxBuffer, hidden.Of(s).MaxState()/16) }
+func bufferLimit(s *store.Store) int { return min(maxBuffer, hidden.Of(s).Limits().MaxState/16) }
 
 // addToBuffer stores the changed entries in the execution, which every commit writes anyway. If they do not fit, it
 // empties the buffer and returns all of its entries as rows.
@@ -53,6 +53,9 @@ func addToBuffer(x *store.Execution, changed []*Entry, limit int) ([]plan.Journa
 	}
 	return nil, record.SetRunBuffer(x, append(text, '}'))
 }
+
+// Buffered returns the entries that are in x itself, and not in the table yet.
+func Buffered(x *store.Execution) ([]plan.JournalRow, error) { return appendBuffered(nil, x) }
 
 // appendBuffered appends the entries in x's buffer to rows.
 func appendBuffered(rows []plan.JournalRow, x *store.Execution) ([]plan.JournalRow, error) {

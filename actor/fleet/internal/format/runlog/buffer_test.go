@@ -1,4 +1,4 @@
-package runlog
+package runlog_test
 
 import (
 	"encoding/json"
@@ -9,6 +9,8 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/quorate/quorate/actor/fleet/internal/format/runlog"
+	"github.com/quorate/quorate/actor/fleet/internal/tables"
 	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/sqlite"
@@ -35,20 +37,20 @@ func TestEachCommitStoresTheWholeJournal(t *testing.T) {
 	s, random := openStore(t), rand.New(rand.NewPCG(1, 2))
 	x := &store.Execution{ID: "x", DefinitionID: "w", Status: store.StatusRunning}
 	values := []string{`1`, `"\u0000<é"`, strconv.Quote(strings.Repeat("x", 300)), strings.Repeat("[", 998) + strings.Repeat("]", 998)}
-	var want []*Entry
+	var want []*runlog.Entry
 	var kept, overflowed int
 	for place := range 100 {
-		added := &Entry{Index: place, Kind: Input, State: Done}
-		changed := []*Entry{added}
+		added := &runlog.Entry{Index: place, Kind: runlog.Input, State: runlog.Done}
+		changed := []*runlog.Entry{added}
 		if place > 0 {
 			earlier := want[max(0, place-1-random.IntN(4))]
 			earlier.Attempts++
-			added.Kind, added.Value = Step, json.RawMessage(values[random.IntN(len(values))])
+			added.Kind, added.Value = runlog.Step, json.RawMessage(values[random.IntN(len(values))])
 			changed = append(changed, earlier)
 		}
 		want = append(want, added)
-		c, h := &store.Commit{Execution: x}, Header{Entries: len(want)}
-		if must(t, Write(s, c, h, changed, nil)); x.History.Has("quorate_journal") {
+		c, h := &store.Commit{Execution: x}, runlog.Header{Entries: len(want)}
+		if must(t, runlog.Write(s, c, h, changed, nil)); x.History.Has("quorate_journal") {
 			kept++
 		} else {
 			overflowed++
@@ -57,8 +59,8 @@ func TestEachCommitStoresTheWholeJournal(t *testing.T) {
 		must(t, err)
 		x, err = s.Load(t.Context(), "x")
 		must(t, err)
-		got, err := Read(t.Context(), s, x, len(want))
-		if err != nil || !slices.EqualFunc(got, want, func(a, b *Entry) bool { return a.encode() == b.encode() }) {
+		got, err := tables.ReadJournal(t.Context(), s, x, len(want))
+		if err != nil || !slices.EqualFunc(got, want, func(a, b *runlog.Entry) bool { return runlog.Encode(a) == runlog.Encode(b) }) {
 			t.Fatalf("the journal differs after commit %d: %v", place, err)
 		}
 	}
@@ -67,7 +69,7 @@ func TestEachCommitStoresTheWholeJournal(t *testing.T) {
 	}
 }
 
-const storedBuffer = `{"quorate_journal":{"1":` + storedRow + `,"0":{"name":"","kind":"input","state":"done"}}}`
+const storedBuffer = `{"quorate_journal":{"1":` + runlog.StoredRow + `,"0":{"name":"","kind":"input","state":"done"}}}`
 
 func FuzzBuffer(f *testing.F) {
 	f.Add(storedBuffer)
@@ -80,7 +82,7 @@ func FuzzBuffer(f *testing.F) {
 		if err != nil {
 			return
 		}
-		entries, err := Read(t.Context(), s, &store.Execution{ID: "x", History: history}, 2)
+		entries, err := tables.ReadJournal(t.Context(), s, &store.Execution{ID: "x", History: history}, 2)
 		if (len(entries) == 2) != (err == nil) || err != nil && (text == storedBuffer || !errors.Is(err, store.ErrInvalidData)) {
 			t.Errorf("%d entries, %v", len(entries), err)
 		}

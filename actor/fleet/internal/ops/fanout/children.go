@@ -10,6 +10,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/actor/fleet/internal/ops/selection"
 	"github.com/quorate/quorate/actor/fleet/internal/report/standing"
+	"github.com/quorate/quorate/actor/fleet/internal/tables"
 	"github.com/quorate/quorate/internal/sql/inboxrow"
 	"github.com/quorate/quorate/store"
 )
@@ -153,7 +154,7 @@ func (r *Row) markFailedStart(start *store.InboxEntry) {
 }
 
 func failedEvents(ctx context.Context, s *store.Store, definition string, retrying bool) (events []store.InboxEntry, _ error) {
-	groups, _, err := s.FailedEvents(ctx, store.FailedQuery{DefinitionID: definition, Retrying: retrying, Limit: mostFailed})
+	groups, _, err := tables.Inbox{Store: s}.FailedEvents(ctx, tables.FailedQuery{DefinitionID: definition, Retrying: retrying, Limit: mostFailed})
 	if err != nil {
 		return nil, err
 	}

@@ -103,9 +103,9 @@ func ToReplay(ctx context.Context, f *fleet.Fleet, seqs []int64, namesID bool) (
 }
 
 // TextsAmong is [EventTexts] for some of the groups' events, such as those that [ToReplay] has kept.
-func TextsAmong(groups []store.FailedGroup, seqs []int64) Texts {
+func TextsAmong(groups []tables.FailedGroup, seqs []int64) Texts {
 	seqs = slices.Sorted(slices.Values(seqs))
-	var kept []store.FailedGroup
+	var kept []tables.FailedGroup
 	for _, g := range groups {
 		g.Seqs = slices.DeleteFunc(slices.Clone(g.Seqs), func(seq int64) bool {
 			_, isAmong := slices.BinarySearch(seqs, seq)

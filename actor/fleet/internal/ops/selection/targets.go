@@ -10,6 +10,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/internal/admin/mending"
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
+	"github.com/quorate/quorate/actor/fleet/internal/tables"
 	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/store"
 )
@@ -190,7 +191,7 @@ func (q Executions) addTargets(ctx context.Context, f *fleet.Fleet, a fleet.Acti
 // error is for that event. more tells that not all events were searched.
 func (q Executions) withFailedEvents(ctx context.Context, f *fleet.Fleet) (found []store.Summary, more bool, _ error) {
 	for _, retrying := range []bool{false, true} {
-		groups, cut, err := hidden.Of(f.Store().Sync()).StuckEvents(ctx, store.FailedQuery{Retrying: retrying, DefinitionID: q.DefinitionID,
+		groups, cut, err := tables.Inbox{Store: f.Store().Sync()}.StuckEvents(ctx, tables.FailedQuery{Retrying: retrying, DefinitionID: q.DefinitionID,
 			IDPrefix: q.IDPrefix, Error: q.codes.Filter(q.Error), Exact: q.Exact, Contains: q.contains, Limit: 1_000_000})
 		more = more || cut
 		if err != nil {

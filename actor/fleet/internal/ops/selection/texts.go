@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/quorate/quorate/actor/fleet/internal/report/words"
+	"github.com/quorate/quorate/actor/fleet/internal/tables"
 	"github.com/quorate/quorate/internal/base/errortext"
 	"github.com/quorate/quorate/store"
 )
@@ -14,7 +15,7 @@ import (
 type Texts map[string]int
 
 // EventTexts counts the errors of groups that a query with ByText has returned.
-func EventTexts(groups []store.FailedGroup) Texts {
+func EventTexts(groups []tables.FailedGroup) Texts {
 	t := make(Texts)
 	for _, g := range groups {
 		t.add(WholeError(g), len(g.Seqs))
@@ -47,7 +48,7 @@ func (t Texts) Frequent() []string {
 }
 
 // Seqs returns the events of some groups, in order.
-func Seqs(groups []store.FailedGroup) (seqs []int64) {
+func Seqs(groups []tables.FailedGroup) (seqs []int64) {
 	for _, g := range groups {
 		seqs = append(seqs, g.Seqs...)
 	}
@@ -56,10 +57,10 @@ func Seqs(groups []store.FailedGroup) (seqs []int64) {
 }
 
 // ErrorFilter returns the filter that selects a group by its first line. An empty one would select every group.
-func ErrorFilter(g store.FailedGroup) string { return cmp.Or(g.Error, " ") }
+func ErrorFilter(g tables.FailedGroup) string { return cmp.Or(g.Error, " ") }
 
 // WholeError returns all lines of a group's error. Like [ErrorFilter], it is never empty.
-func WholeError(g store.FailedGroup) string {
+func WholeError(g tables.FailedGroup) string {
 	if g.Details == "" {
 		return ErrorFilter(g)
 	}
@@ -67,7 +68,7 @@ func WholeError(g store.FailedGroup) string {
 }
 
 // Captions returns what a list shows of the errors of some groups.
-func Captions(groups []store.FailedGroup) []errortext.Caption {
+func Captions(groups []tables.FailedGroup) []errortext.Caption {
 	texts, filters := make([]string, len(groups)), make([]string, len(groups))
 	for i, g := range groups {
 		texts[i], filters[i] = WholeError(g), g.Filter

@@ -20,6 +20,7 @@ import (
 
 	"github.com/quorate/quorate/actor"
 	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/actor/fleet/internal/tables"
 	"github.com/quorate/quorate/internal/testing/childprocess"
 	"github.com/quorate/quorate/internal/testing/compat"
 	"github.com/quorate/quorate/internal/testing/testkit"
@@ -188,7 +189,7 @@ func TestKilledOnTheWayToPostgres(t *testing.T) {
 	}
 
 	f := shop(to.Fleet(t), nil)
-	parked, _, err := f.Store().Sync().FailedEvents(t.Context(), store.FailedQuery{Limit: children})
+	parked, _, err := tables.Inbox{Store: f.Store().Sync()}.FailedEvents(t.Context(), tables.FailedQuery{Limit: children})
 	if err != nil || len(parked) != 1 {
 		t.Fatalf("%d groups of parked events, %v", len(parked), err)
 	}

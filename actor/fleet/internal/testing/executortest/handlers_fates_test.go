@@ -12,6 +12,7 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/fleettest"
+	"github.com/quorate/quorate/actor/fleet/internal/tables"
 	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
 	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store"
@@ -70,7 +71,9 @@ func TestCancelledJobStaysCancelledThroughReplay(t *testing.T) {
 					case "retention":
 						time.Sleep(25 * time.Second)
 					case "the store replays":
-						replay = f.Store().Sync().Replay
+						replay = func(ctx context.Context, seqs ...int64) error {
+							return tables.Inbox{Store: f.Store().Sync()}.Replay(ctx, seqs, nil)
+						}
 					}
 					must(t, replay(t.Context(), parkedSeqs(t, f)...))
 					if harness.SendJob(t, job, "a", 7); between == "workers down" {

@@ -17,6 +17,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/data/source"
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/actor/fleet/internal/sched/feed"
+	"github.com/quorate/quorate/actor/fleet/internal/tables"
 	"github.com/quorate/quorate/client"
 	"github.com/quorate/quorate/client/rqlitetest"
 	"github.com/quorate/quorate/internal/base/hidden"
@@ -66,7 +67,7 @@ func compare(t *testing.T, from engine.Source) {
 		default:
 			var seqs []int64
 			model.replay(step, func(r *row) bool { seqs = append(seqs, r.Seq); return true })
-			err = s.Sync().Replay(ctx, seqs...)
+			err = tables.Inbox{Store: s.Sync()}.Replay(ctx, seqs, nil)
 		}
 		must(t, err)
 		after, until := w.rand.Int64N(model.last), pick(l, inboxrow.DelegatedAt, someTime())

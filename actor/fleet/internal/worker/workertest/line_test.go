@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/actor/fleet/internal/tables"
 	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
@@ -136,7 +137,7 @@ func TestJobOfTheLineThatIsPutOffHasNotFailed(t *testing.T) {
 		until(t, "it is put off", func() bool { return count(t, l.Fleet, "quorate_inbox WHERE due=2 AND retry_at>0") == 1 })
 		status, err := l.Status(t.Context())
 		must(t, err)
-		failed, _, err := l.Store().Sync().FailedEvents(t.Context(), store.FailedQuery{})
+		failed, _, err := tables.Inbox{Store: l.Store().Sync()}.FailedEvents(t.Context(), tables.FailedQuery{})
 		must(t, err)
 		if s := status[0]; s.Retrying.N != 0 || s.Delayed.N != 1 || len(failed) > 0 {
 			t.Errorf("%d are retrying, %d are delayed, and these have failed: %v", s.Retrying.N, s.Delayed.N, failed)

@@ -1,4 +1,4 @@
-package store
+package tables
 
 import (
 	"cmp"
@@ -12,12 +12,16 @@ import (
 	"github.com/quorate/quorate/internal/base/clock"
 	"github.com/quorate/quorate/internal/base/enginectx"
 	"github.com/quorate/quorate/internal/base/errortext"
+	"github.com/quorate/quorate/internal/base/hidden"
+	"github.com/quorate/quorate/internal/base/names"
+	"github.com/quorate/quorate/internal/sql/facts"
 	"github.com/quorate/quorate/internal/sql/inboxrow"
 	"github.com/quorate/quorate/internal/sql/query"
+	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
 
-// FailedQuery selects events for [Store.FailedEvents]. The zero value selects all parked events
+// FailedQuery selects events for [Inbox.FailedEvents]. The zero value selects all parked events
 // (dead letters).
 type FailedQuery struct {
 	// Retrying selects events that are being retried, instead of parked events. Only the first
@@ -34,7 +38,7 @@ type FailedQuery struct {
 	// Status codes are not ignored: "status 402" does not match "status 500". They are the numbers
 	// from 400 to 599, and those after a word such as "status" or "code". To name others, count
 	// them at the end: in "order 17: Fehler 21 [codes 2]", only the second number must match. To match
-	// any code, pass the pattern that [ErrorGroup] returns, here "status #". To select events
+	// any code, pass the pattern that [store.ErrorGroup] returns, here "status #". To select events
 	// without an error message, pass a single space.
 	Error string
 	// Exact requires Error to equal the event's error, or the first line of that error.
@@ -47,8 +51,8 @@ type FailedQuery struct {
 	Limit int
 }
 
-// FailedGroup is one result of [Store.FailedEvents]. It lists the inbox events that failed with the
-// same error, and whose executions have the same [Execution.DefinitionID]. Their errors may differ in
+// FailedGroup is one result of [Inbox.FailedEvents]. It lists the inbox events that failed with the
+// same error, and whose executions have the same [store.Execution.DefinitionID]. Their errors may differ in
 // ids and amounts, but not in a code. A number also counts as a code if it has few values, which recur.
 type FailedGroup struct {
 	DefinitionID string
@@ -58,7 +62,7 @@ type FailedGroup struct {
 	Details string `json:",omitempty"`
 	// Filter is the [FailedQuery.Error] that selects the group. It is empty if the error itself does.
 	Filter string `json:",omitempty"`
-	// Seqs are the events' sequence numbers, the latest first, for [Store.Replay] and
+	// Seqs are the events' sequence numbers, the latest first, for [Inbox.Replay] and
 	// fleet.Fleet.Discard.
 	Seqs []int64
 }
@@ -66,33 +70,38 @@ type FailedGroup struct {
 // FailedEvents finds the inbox events that q selects, which are either dead letters or being
 // retried. It returns their sequence numbers, grouped by definition and error, largest group first.
 // The result more is true if the search stopped at q.Limit, so that further events may match. It
-// returns the same errors as [Store.Inbox].
-func (s *Store) FailedEvents(ctx context.Context, q FailedQuery) (groups []FailedGroup, more bool, err error) {
-	return s.failedEvents(ctx, q, isRetried)
+// returns the same errors as [store.Store.Inbox].
+func (t Inbox) FailedEvents(ctx context.Context, q FailedQuery) (groups []FailedGroup, more bool, err error) {
+	return t.failedEvents(ctx, q, isRetried)
+}
+
+// StuckEvents is like FailedEvents, but also counts an event as retrying if its handler hangs.
+func (t Inbox) StuckEvents(ctx context.Context, q FailedQuery) ([]FailedGroup, bool, error) {
+	return t.failedEvents(ctx, q, `(`+isRetried+` OR `+facts.SQLIsHung(t.Store.Traits().Dialect, "q")+`)`)
 }
 
 const isRetried = `retry_at>0 AND ` + hasFailed
 
 // failedEvents takes the condition by which it finds events among those that are due.
-func (s *Store) failedEvents(ctx context.Context, q FailedQuery, condition string) (groups []FailedGroup, more bool, err error) {
-	if err := errors.Join(s.limits.text("DefinitionID", q.DefinitionID), s.limits.text("ExecutionID", q.ExecutionID)); err != nil {
+func (t Inbox) failedEvents(ctx context.Context, q FailedQuery, condition string) (groups []FailedGroup, more bool, err error) {
+	if err := errors.Join(t.checkFilter("DefinitionID", q.DefinitionID), t.checkFilter("ExecutionID", q.ExecutionID)); err != nil {
 		return nil, false, err
 	}
 	limit := cmp.Or(max(q.Limit, 0), 10_000)
 	parked := `parked=1`
 	if q.ExecutionID != "" { // by the index of executions, and not by that of all parked events
-		parked = inboxrow.SQLLasting + ` AND parked+0=1`
+		parked = lasting + ` AND parked+0=1`
 	}
-	stmts := []engine.Statement{s.failed(q, `quorate_inbox`+query.NoSortOn(s.traits.Dialect)+` WHERE `+parked, limit)}
+	stmts := []engine.Statement{t.failed(q, `quorate_inbox`+query.NoSortOn(t.Store.Traits().Dialect)+` WHERE `+parked, limit)}
 	if q.Retrying {
-		if stmts, err = s.retrying(ctx, q, condition, limit); err != nil {
+		if stmts, err = t.retrying(ctx, q, condition, limit); err != nil {
 			return nil, false, fmt.Errorf("failed events: %w", err)
 		}
 	}
 	if q.ExecutionID != "" && !q.Retrying {
 		ctx = enginectx.Lookup.Mark(ctx)
 	}
-	results, err := s.query(ctx, Linearizable, stmts)
+	results, err := t.query(ctx, stmts)
 	if err != nil {
 		return nil, false, fmt.Errorf("failed events: %w", err)
 	}
@@ -143,6 +152,14 @@ func (s *Store) failedEvents(ctx context.Context, q FailedQuery, condition strin
 	return groups, more, nil
 }
 
+// checkFilter checks a name that may be empty.
+func (t Inbox) checkFilter(field, name string) error {
+	if name == "" {
+		return nil
+	}
+	return names.Check(field, name, hidden.Of(t.Store).Limits().MaxName)
+}
+
 type failedEvent struct {
 	seq               int64
 	definition, error string
@@ -155,7 +172,7 @@ func (q FailedQuery) matcher() func(text string) bool {
 	kind := codes.WholeKind(filter)
 	return func(text string) bool {
 		return q.Error == "" || q.Exact || kind == codes.Kind(text) || kind == codes.WholeKind(text) ||
-			q.Error == ErrorGroup(errortext.FirstLine(text)) || q.Error == codes.Name(text)
+			q.Error == store.ErrorGroup(errortext.FirstLine(text)) || q.Error == codes.Name(text)
 	}
 }
 
@@ -179,7 +196,7 @@ const (
 )
 
 // failed selects the latest events of those in from.
-func (s *Store) failed(q FailedQuery, from string, limit int, args ...engine.Value) engine.Statement {
+func (t Inbox) failed(q FailedQuery, from string, limit int, args ...engine.Value) engine.Statement {
 	if q.DefinitionID != "" {
 		from, args = from+` AND definition_id=?`, append(args, engine.Text(q.DefinitionID))
 	}
@@ -190,7 +207,7 @@ func (s *Store) failed(q FailedQuery, from string, limit int, args ...engine.Val
 	}
 	// Most have failed for few reasons, so a row for each text is much less to read.
 	list, text, line := `group_concat(seq)`, trimmedError, errorLine
-	if s.traits.Dialect == engine.PostgreSQL {
+	if t.Store.Traits().Dialect == engine.PostgreSQL {
 		list, text, line = `string_agg(seq::text,',')`, trimmedErrorPostgres, errorLinePostgres
 	}
 	if q.Exact && q.Error != "" {
@@ -208,25 +225,25 @@ func (s *Store) failed(q FailedQuery, from string, limit int, args ...engine.Val
 
 // retrying selects the events that are tried again. No index has these alone, so it goes through
 // those that are due, and not through the timers, which may be a million.
-func (s *Store) retrying(ctx context.Context, q FailedQuery, condition string, limit int) ([]engine.Statement, error) {
-	names := []string{q.DefinitionID}
+func (t Inbox) retrying(ctx context.Context, q FailedQuery, condition string, limit int) ([]engine.Statement, error) {
+	definitions := []string{q.DefinitionID}
 	if q.DefinitionID == "" {
-		res, err := s.query(ctx, Linearizable, []engine.Statement{definitionsOfDue})
+		res, err := t.query(ctx, []engine.Statement{definitionsOfDue})
 		if err != nil {
 			return nil, err
 		}
-		names = names[:0]
+		definitions = definitions[:0]
 		for _, row := range query.RowsOf(res...) {
-			names = append(names, row.Text(0))
+			definitions = append(definitions, row.Text(0))
 		}
 	}
 	most := engine.Int(int64(limit))
 	const columns = `(SELECT seq,definition_id,execution_id,slot,attempts,retry_at,error FROM quorate_inbox WHERE `
-	stmts := []engine.Statement{s.failed(q, columns+`due>0 AND parked=0 AND due<=? ORDER BY due,seq LIMIT ?) q WHERE `+condition, limit,
-		engine.Int(clock.Now(s.eng).UnixMilli()), most)}
-	for _, name := range names {
+	stmts := []engine.Statement{t.failed(q, columns+`due>0 AND parked=0 AND due<=? ORDER BY due,seq LIMIT ?) q WHERE `+condition, limit,
+		engine.Int(clock.Now(t.Store.Engine()).UnixMilli()), most)}
+	for _, name := range definitions {
 		// With = the primary key would give that order too, and PostgreSQL may take it through all timers.
-		stmts = append(stmts, s.failed(q, columns+`definition_id IN (?,?) AND due=0 AND parked=0 ORDER BY definition_id,seq LIMIT ?) q WHERE `+condition, limit,
+		stmts = append(stmts, t.failed(q, columns+`definition_id IN (?,?) AND due=0 AND parked=0 ORDER BY definition_id,seq LIMIT ?) q WHERE `+condition, limit,
 			engine.Text(name), engine.Text(name), most))
 	}
 	return stmts, nil

@@ -2,7 +2,6 @@ package store_test
 
 import (
 	"context"
-	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -71,12 +70,8 @@ func TestLooksScanNoTable(t *testing.T) {
 			t.Error(err)
 		}
 	}
-	_, err1 := s.Backlogs(t.Context())
-	_, err2 := s.Waiting(t.Context(), x.ID, "order")
-	_, _, err3 := s.FailedEvents(t.Context(), store.FailedQuery{DefinitionID: "order", ExecutionID: x.ID})
-	_, _, err4 := s.FailedEvents(t.Context(), store.FailedQuery{Retrying: true})
-	if err1 != nil || err2 != nil || err3 != nil || err4 != nil {
-		t.Error(err1, err2, err3, err4)
+	if _, err := s.Waiting(t.Context(), x.ID, "order"); err != nil {
+		t.Error(err)
 	}
 }
 
@@ -101,60 +96,7 @@ func TestMustExist(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer s.Close()
-	if _, err := s.Backlogs(t.Context()); err != nil {
+	if _, err := s.List(t.Context(), store.ListQuery{}); err != nil {
 		t.Error(err)
-	}
-}
-
-// The oldest due event is found behind others that wait for good reasons, and what is not
-// counted is not called zero.
-func TestBacklogs(t *testing.T) {
-	s, err := store.Open(t.Context(), sqlite.File(":memory:"))
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer s.Close()
-	now := time.Now()
-	var sends []store.Send
-	add := func(n int, definition string, at time.Time) {
-		for range n {
-			e, _ := store.NewEvent("e", nil)
-			e.CreatedTime = now.Add(-time.Minute)
-			sends = append(sends, store.Send{DefinitionID: definition, ExecutionID: "x", Event: e, At: at})
-		}
-	}
-	add(3, "few", time.Time{})
-	add(2, "few", now.Add(time.Hour))
-	add(1001, "many", time.Time{})
-	add(1001, "timers", now.Add(-time.Hour))
-	add(1, "urgent", time.UnixMilli(1))
-	add(4, "younger", now.Add(-2*time.Minute)) // behind all of "timers" in their common index
-	for chunk := range slices.Chunk(sends, 500) {
-		w, err := s.PrepareSend(chunk...)
-		if err != nil {
-			t.Fatal(err)
-		}
-		s.Apply(t.Context(), []*store.Write{w}, func(_ int, err error) {
-			if err != nil {
-				t.Error(err)
-			}
-		})
-	}
-	all, err := s.Backlogs(t.Context())
-	if err != nil || len(all) != 5 {
-		t.Fatalf("%+v, %v", all, err)
-	}
-	for i, want := range []struct {
-		due, delayed string
-		since        time.Duration
-	}{
-		{"more than 3", "2", time.Minute}, {"more than 1000", "0", time.Minute}, {"more than 1000", "0", time.Hour}, {"more than 1", "0", time.Minute},
-		{"more than 4", "0", 2 * time.Minute},
-	} {
-		b := all[i]
-		wasDelayed := b.DefinitionID == "timers" || b.DefinitionID == "younger"
-		if since := now.Sub(b.DueSince).Round(time.Second); b.Due.String() != want.due || b.Delayed.String() != want.delayed || since != want.since || b.DueExecution == "" != wasDelayed {
-			t.Errorf("%s: %v due since %v, %v delayed", b.DefinitionID, b.Due, since, b.Delayed)
-		}
 	}
 }

@@ -1,0 +1,5 @@
+package runlog
+
+const StoredRow = storedRow
+
+var Encode = (*Entry).encode

@@ -3,7 +3,6 @@ package actor
 import (
 	"context"
 	"fmt"
-	"slices"
 
 	"github.com/quorate/quorate/store"
 )
@@ -15,7 +14,7 @@ const maxSmallCount = 1000
 // like [Store.List], and batched like a small list unless q.Limit is above 1,000. Without a limit, a batched count
 // that finds more than 1,000 takes a second request.
 func (s *Store) Count(ctx context.Context, q store.ListQuery) *Future[store.Count] {
-	q.Status, q.Labels = slices.Clone(q.Status), slices.Clone(q.Labels)
+	q = snapshotOf(q)
 	bounded := q
 	bounded.Limit = maxSmallCount
 	if q.Limit != 0 || s.ifSmall(smallQuery{ListQuery: bounded, isCount: true}) == nil {

@@ -8,6 +8,7 @@ import (
 	"sync"
 
 	"github.com/quorate/quorate/internal/base/hidden"
+	"github.com/quorate/quorate/internal/sql/keys"
 	"github.com/quorate/quorate/store"
 )
 
@@ -18,14 +19,24 @@ import (
 // On rqlite and PostgreSQL, small lists are also batched into one request. A list is small if its Limit is at most
 // the default, and it selects in one of these ways:
 //
-//   - by nothing, by ParentID, by one label or by one key, with an optional IDPrefix;
+//   - by nothing, by ParentID, by one label or by one plain key, with an optional IDPrefix;
+//   - by one other key, with optional bounds;
 //   - by DefinitionID, with optional Status and RootsOnly, and with either IDPrefix or NewestFirst and FinishedBefore.
 //
 // Any other list may read many rows, so it gets a request of its own.
 func (s *Store) List(ctx context.Context, q store.ListQuery) *Future[store.Page] {
-	q.Status, q.Labels = slices.Clone(q.Status), slices.Clone(q.Labels)
+	q = snapshotOf(q)
 	return submitScan(ctx, s, fmt.Sprintf("list\x00%#v", q), scan{small: s.ifSmall(smallQuery{ListQuery: q})}, clonePage,
 		func(ctx context.Context) (store.Page, error) { return s.st.List(ctx, q) })
+}
+
+// snapshotOf returns a query that shares no memory with the caller, and whose Go syntax identifies it. That of a time shows
+// only the name of its zone.
+func snapshotOf(q store.ListQuery) store.ListQuery {
+	q.Status, q.Labels = slices.Clone(q.Status), slices.Clone(q.Labels)
+	q.From, q.Before = keys.Freeze(q.From), keys.Freeze(q.Before)
+	q.MovedSince, q.NotMovedSince, q.FinishedBefore = q.MovedSince.UTC(), q.NotMovedSince.UTC(), q.FinishedBefore.UTC()
+	return q
 }
 
 func clonePage(p store.Page) store.Page {

@@ -321,7 +321,7 @@ func (c keysCase) duplicatesWithdrawTheDeclaration() {
 }
 
 func (c keysCase) theTypeMustHaveTheField() {
-	for _, field := range []string{"Email", "mail", "Score", ""} {
+	for _, field := range []string{"Email", "mail", "Team.x", "Host desc", "lower(Score)", "Score time", "Team,,Note", ""} {
 		c.wantIs(c.members.EnsureIndex(c.Context(), field), store.ErrInvalid)
 	}
 	c.wantIs(RecordsOf[map[string]any](c.s, c.definition).EnsureUnique(c.Context(), "email"), store.ErrInvalid)
@@ -420,7 +420,7 @@ func (c keysCase) aLosingSwapKeepsItsKeys() {
 		if hasLost.Load() {
 			return errFunds
 		}
-		return c.assign("a", "b@x", "b", "a@x")(tx)
+		return c.assign("a", "b@x", "b", "c@x", "heir", "a@x")(tx)
 	}), errFunds)
 	c.wantHolder("a@x", "a")
 	c.wantHolder("b@y", "b")

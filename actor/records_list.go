@@ -4,7 +4,9 @@ import (
 	"context"
 	"errors"
 	"iter"
+	"slices"
 
+	"github.com/quorate/quorate/internal/sql/facts"
 	"github.com/quorate/quorate/store"
 )
 
@@ -45,7 +47,8 @@ func (r *Records[T]) List(ctx context.Context, q store.ListQuery) *Future[Record
 // q.Limit records, and reads a page only when the loop reaches it.
 //
 // The loop may edit records, and visits each once. With q.NewestFirst, a record that changes before its visit may come
-// last. An order by time remembers about a million ids. Beyond that, All fails with [store.ErrInvalid] if it meets a
+// last. In an order by key, a record is missed if a change moves it behind the loop before its visit. An order by key or
+// time remembers about a million ids. Beyond that, All fails with [store.ErrInvalid] if it meets a
 // changed record that it may have visited.
 //
 // For a record that cannot be decoded, All yields the error with a Record that has only its ID, and continues. If a
@@ -66,13 +69,34 @@ func (r *Records[T]) listedRecord(item loadedItem) (Record[T], error) {
 	return record, err
 }
 
-func (rs *recordSet) list(ctx context.Context, q store.ListQuery) *Future[loadedPage] {
-	if err := rs.checkDefinition(); err != nil {
-		return Failed[loadedPage](err)
-	}
+// Count returns a future for the number of records that q selects, which leaves out those that have expired. It is queued
+// like [Store.Count]. Its cost grows with the number, so it stops at q.Limit if that is set.
+func (r *Records[T]) Count(ctx context.Context, q store.ListQuery) *Future[store.Count] {
+	return r.set.count(ctx, q)
+}
+
+// narrow returns the query for those of the records that q selects.
+func (rs *recordSet) narrow(q store.ListQuery) (store.ListQuery, error) {
 	if q.DefinitionID != "" && q.DefinitionID != rs.definition {
-		return Failed[loadedPage](&store.InvalidError{Field: "DefinitionID", Reason: "is not the definition of these records"})
+		return q, &store.InvalidError{Field: "DefinitionID", Reason: "is not the definition of these records"}
 	}
 	q.DefinitionID = rs.definition
+	return q, rs.checkDefinition()
+}
+
+func (rs *recordSet) list(ctx context.Context, q store.ListQuery) *Future[loadedPage] {
+	q, err := rs.narrow(q)
+	if err != nil {
+		return Failed[loadedPage](err)
+	}
 	return rs.s.listAndLoad(ctx, q)
+}
+
+func (rs *recordSet) count(ctx context.Context, q store.ListQuery) *Future[store.Count] {
+	q, err := rs.narrow(q)
+	if err != nil {
+		return Failed[store.Count](err)
+	}
+	q.Labels = append(slices.Clip(q.Labels), store.Label{Name: facts.LabelUnexpired})
+	return rs.s.Count(ctx, q)
 }

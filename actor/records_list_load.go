@@ -24,7 +24,7 @@ type loadedPage struct {
 	next  string
 }
 
-// partlyLoaded is a page with the executions that have come with the list. executions is nil, or has an element for each item.
+// partlyLoaded is a page with the executions that have come with the list. executions has an element for each item.
 type partlyLoaded struct {
 	store.Page
 	executions []*store.Execution
@@ -44,7 +44,7 @@ func (s *Store) listAndLoad(ctx context.Context, q store.ListQuery) *Future[load
 	if err := s.errIfClosing("scan"); err != nil {
 		return Failed[loadedPage](err)
 	}
-	q.Status, q.Labels = slices.Clone(q.Status), slices.Clone(q.Labels)
+	q = snapshotOf(q)
 	r := newReadFuture(ctx, s.scans.delayReason(), func(done *scan) loadedPage {
 		page, _ := done.result.(loadedPage) // A scan that has failed has no such page.
 		return page
@@ -74,10 +74,7 @@ func loadPages(ctx context.Context, st *store.Store, maxBatch int, ops []*readOp
 		labels := slices.DeleteFunc(slices.Clone(ops[i].value.filter.Labels), isKeyLabel)
 		items := make([]loadedItem, len(page.Items))
 		for k := range items {
-			items[k] = loadedItem{id: page.Items[k].ID, listed: &page.Items[k], labels: labels}
-			if page.executions != nil {
-				items[k].execution = page.executions[k]
-			}
+			items[k] = loadedItem{id: page.Items[k].ID, listed: &page.Items[k], labels: labels, execution: page.executions[k]}
 			if items[k].execution == nil {
 				missing = append(missing, &items[k])
 			}
@@ -116,11 +113,15 @@ func loadItems(ctx context.Context, st *store.Store, items []*loadedItem) {
 // any other error fails the page.
 func (page loadedPage) selectedBy(st *store.Store, q *store.ListQuery) (loadedPage, error) {
 	expiry := hidden.Of(st).Expiry()
+	selections, err := keys.SelectAll(q.DefinitionID, q.Labels, q.From, q.Before)
+	if err != nil {
+		return loadedPage{}, err
+	}
 	selected := loadedPage{items: page.items[:0], next: page.next}
 	for _, item := range page.items {
 		switch e := item.execution; {
 		case errors.Is(item.err, store.ErrNotFound): // It was deleted, or has lost a label.
-		case item.err == nil && (expiry.HasEnded(e) || !stillMatches(e, q) || isFleetWork(e)):
+		case item.err == nil && (expiry.HasEnded(e) || !stillMatches(e, q, selections) || isFleetWork(e)):
 		case item.err == nil, errors.Is(item.err, store.ErrInvalidData):
 			selected.items = append(selected.items, item)
 		default:
@@ -133,12 +134,9 @@ func (page loadedPage) selectedBy(st *store.Store, q *store.ListQuery) (loadedPa
 func isKeyLabel(l store.Label) bool { return strings.HasPrefix(l.Name, keys.LabelPrefix) }
 
 // stillMatches reports whether an execution that a list has found has the definition, status and keys that it selects.
-func stillMatches(e *store.Execution, q *store.ListQuery) bool {
-	for _, l := range q.Labels {
-		name, isKey := strings.CutPrefix(l.Name, keys.LabelPrefix)
-		if isKey && keyIn(e, keys.Field{Definition: q.DefinitionID, Name: name}) != l.Value {
-			return false
-		}
+func stillMatches(e *store.Execution, q *store.ListQuery, selections []*keys.Selection) bool {
+	if slices.ContainsFunc(selections, func(s *keys.Selection) bool { return s != nil && !s.Matches(e.Context.Raw()) }) {
+		return false
 	}
 	return e.DefinitionID == q.DefinitionID && (q.Status == nil || slices.Contains(q.Status, e.Status))
 }

@@ -3,15 +3,18 @@ package actor
 import (
 	"context"
 	"hash/maphash"
+	"slices"
 	"time"
 
 	"github.com/quorate/quorate/internal/base/clock"
+	"github.com/quorate/quorate/internal/sql/keys"
 	"github.com/quorate/quorate/store"
 )
 
 // A commit can move a record to the newest end of a list by time. Oldest first, a visited record then comes up again.
 // Newest first, an unvisited one gets behind the cursor. The database does not keep a record's earlier position, so a
 // walk by time remembers what it has visited. Newest first, it also goes over the records that changed during the walk.
+// A walk by a sorted key remembers in the same way, because its loop may change the key.
 
 // maxRemembered bounds the memory of a walk by time, to less than 40 MB.
 const maxRemembered = 1 << 20
@@ -22,12 +25,16 @@ const commitLag = time.Minute
 
 // walk yields the items of all pages, each record once. If it cannot go on, the last item has only the error.
 func (rs *recordSet) walk(ctx context.Context, q store.ListQuery, yield func(loadedItem) bool) {
-	hasTimeFilter := !q.MovedSince.IsZero() || !q.NotMovedSince.IsZero() || !q.FinishedBefore.IsZero()
-	if q.NewestFirst || hasTimeFilter {
+	selections, _ := keys.SelectAll(rs.definition, q.Labels, q.From, q.Before) // The list reports an invalid query.
+	if q.NewestFirst || hasTimeFilter(q) || slices.ContainsFunc(selections, keys.Orders) {
 		newTimeWalk(rs, maxRemembered).run(ctx, q, yield)
 	} else {
 		rs.eachPage(ctx, q, yield)
 	}
+}
+
+func hasTimeFilter(q store.ListQuery) bool {
+	return !q.MovedSince.IsZero() || !q.NotMovedSince.IsZero() || !q.FinishedBefore.IsZero()
 }
 
 // eachPage yields the items of all pages. It returns the number of pages, or 0 if it has not reached their end.
@@ -50,7 +57,7 @@ func (rs *recordSet) eachPage(ctx context.Context, q store.ListQuery, yield func
 	}
 }
 
-// timeWalk is a walk over records that are ordered by time.
+// timeWalk is a walk over records that are ordered by time, or by a key.
 type timeWalk struct {
 	set      *recordSet
 	began    time.Time
@@ -116,7 +123,7 @@ func (w *timeWalk) visit(it *store.Summary) (isNew bool, err error) {
 		return true, nil
 	}
 	if w.isFull && it.MovedAt.After(w.began) && it.MovedAt.After(it.CreatedAt) {
-		return false, &store.InvalidError{Field: "query", Reason: "is ordered by time, and selects too many records to visit each once while they change; narrow it, or order it by id"}
+		return false, &store.InvalidError{Field: "query", Reason: "is ordered by time or key, and selects too many records to visit each once while they change; narrow it, or order it by id"}
 	}
 	w.isFull = true
 	return true, nil

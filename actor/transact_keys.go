@@ -69,7 +69,7 @@ func (tx *Tx) changesUniqueField(before, after *store.Execution) bool {
 			continue
 		}
 		for _, name := range hidden.Of(tx.owner.updater.core.st).Unique().Of(e.DefinitionID) {
-			if f := (keys.Field{Definition: e.DefinitionID, Name: name}); keyIn(before, f) != keyIn(after, f) {
+			if f := (keys.Field{Definition: e.DefinitionID, Name: name}); !slices.Equal(keysIn(before, f), keysIn(after, f)) {
 				return true
 			}
 		}

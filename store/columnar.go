@@ -30,13 +30,16 @@ type resultColumn struct {
 
 var loadedColumns = []resultColumn{{"version", true}, {"token", false}, {"definition", false}, {"created", true}, {"moved", true}, {"data", false}, {"withheld", true}}
 
+var listedColumns = []resultColumn{{"id", false}, {"definition_id", false}, {"version", true}, {"list", false}, {"summary", false}, {"created", true},
+	{"moved", true}, {"token", false}, {"data", false}, {"withheld", true}}
+
 // joinedColumns has the columns of the statements that are worth joining, by the statement's name.
 var joinedColumns = map[string][]resultColumn{
-	"load":           slices.Concat([]resultColumn{{"id", false}}, loadedColumns),
-	"load for event": slices.Concat([]resultColumn{{"n", true}, {"processed", true}}, loadedColumns),
-	"load by key":    slices.Concat([]resultColumn{{"n", true}, {"id", false}}, loadedColumns),
-	listAndLoadName: {{"id", false}, {"definition_id", false}, {"version", true}, {"list", false}, {"summary", false}, {"created", true}, {"moved", true},
-		{"token", false}, {"data", false}, {"withheld", true}},
+	"load":                  slices.Concat([]resultColumn{{"id", false}}, loadedColumns),
+	"load for event":        slices.Concat([]resultColumn{{"n", true}, {"processed", true}}, loadedColumns),
+	"load by key":           slices.Concat([]resultColumn{{"n", true}, {"id", false}}, loadedColumns),
+	listAndLoadName:         listedColumns,
+	listAndLoadName + byKey: slices.Concat(listedColumns, []resultColumn{{"sort_key", false}}),
 }
 
 // queryJoined is like query for statements in SQLite's dialect that return about the given number of rows.

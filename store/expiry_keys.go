@@ -4,6 +4,7 @@ import (
 	"errors"
 	"slices"
 
+	"github.com/quorate/quorate/internal/sql/declared"
 	"github.com/quorate/quorate/internal/sql/keys"
 )
 
@@ -13,11 +14,11 @@ import (
 // freeKeys sends w again if it was refused for a key whose holder has expired, after deleting that holder.
 // It returns false if the refusal stands, and has then not reported w.
 func (a *applier) freeKeys(w *Write, reason error) bool {
-	taken, isTaken := errors.AsType[*TakenError](reason)
-	if !isTaken || !keys.HolderMayExpire(reason) {
+	if !errors.Is(reason, ErrTaken) || !keys.HolderMayExpire(reason) {
 		return false
 	}
-	reads := w.loadsOfHolders(taken.Field)
+	field, _ := keys.Refusal(reason, declared.KeyTaken)
+	reads := w.loadsOfHolders(field)
 	deleted, err := a.s.deleteExpired(a.ctx, reads)
 	// A sweep may have come in between. But the write's own records may also have refused each other, and would do so again.
 	mayBeSwept := !w.wasResentForKey && slices.ContainsFunc(reads, func(r *Read) bool { return r.exec == nil })
@@ -42,9 +43,11 @@ func (w *Write) loadsOfHolders(field string) (reads []*Read) {
 		if invalid != nil { // A part that only reads has no data.
 			continue
 		}
-		k := keys.Key{Field: keys.Field{Definition: e.DefinitionID, Name: field}, Value: keys.In(e.Context, field)}
-		if read, err := (bridge{}).PrepareLoadBy(k); err == nil {
-			reads = append(reads, read)
+		f := keys.Field{Definition: e.DefinitionID, Name: field}
+		for _, value := range f.UniqueIn(e.Context.Raw()) {
+			if read, err := (bridge{}).PrepareLoadBy(keys.Key{Field: f, Value: value}); err == nil {
+				reads = append(reads, read)
+			}
 		}
 	}
 	return reads

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/quorate/quorate/internal/base/enginectx"
+	"github.com/quorate/quorate/internal/sql/keys"
 	"github.com/quorate/quorate/internal/sql/plan"
 	"github.com/quorate/quorate/internal/sql/query"
 	"github.com/quorate/quorate/store/engine"
@@ -20,9 +21,13 @@ func (s *Store) fetchOnce(reads []*Read, q fetchQuery, report func(i int, err er
 	}
 	request := s.newFetchRequest(reads, q.mayBeStale)
 	results, err := q.run(request.statements(&s.traits))
-	if byKey := &request.byKind[readByKey]; len(byKey.Args) > 0 && lacksKeyTables(err) {
-		// The reads by key then get no row, as for any field that was not declared. The other reads must not fail.
-		*byKey, err = plan.Rows{}, nil
+	// The reads by key then get no row, as for any field that was not declared. The other reads must not fail. A database may
+	// have only the tables of plain keys.
+	for _, kind := range [...]readKind{readBySortedKey, readByKey} {
+		if len(request.byKind[kind].Args) == 0 || !lacksKeyTables(err) {
+			continue
+		}
+		request.byKind[kind], err = plan.Rows{}, nil
 		if stmts := request.statements(&s.traits); len(stmts) > 0 {
 			results, err = q.run(stmts)
 		}
@@ -53,8 +58,8 @@ func (s *Store) fetchOnce(reads []*Read, q fetchQuery, report func(i int, err er
 		switch {
 		case err != nil:
 			report(i, err)
-		case r.kind == readByKey && !r.isUnique:
-			report(i, undeclared(r.key.Field, "EnsureUnique"))
+		case r.key != nil && !r.isUnique:
+			report(i, &keys.UndeclaredError{Field: r.key.Field, NeedsUnique: true})
 		case r.withheldSize > 0 && q.withholds:
 			large = append(large, largeValue{int64(i), r.withheldSize})
 		case r.withheldSize > 0:
@@ -107,7 +112,8 @@ func (s *Store) newFetchRequest(reads []*Read, mayBeStale bool) fetchRequest {
 	f.byKind[readLoadForEvent].Text = plan.LoadForEvent[s.traits.Dialect]
 	f.byKind[readIsProcessed].Text = plan.IsProcessed
 	f.byKind[readLabelled].Text = plan.LoadLabelled[s.traits.Dialect]
-	f.byKind[readByKey].Text = plan.LoadByKey[s.traits.Dialect]
+	f.byKind[readByKey].Text = plan.LoadByKey[keys.Plain][s.traits.Dialect]
+	f.byKind[readBySortedKey].Text = plan.LoadByKey[keys.Sorted][s.traits.Dialect]
 	for i, r := range reads {
 		rows := &f.byKind[r.kind]
 		if k := r.key; k != nil {
@@ -215,7 +221,7 @@ func (f *fetchRequest) decodeNumbered(kind readKind, res *engine.Result) error {
 		names = names[:1]
 	case readLoadForEvent:
 		names = append(names, "processed")
-	case readByKey:
+	case readByKey, readBySortedKey:
 		names = append(names, "id")
 	}
 	cols, err := columns(res, names...)
@@ -234,7 +240,7 @@ func (f *fetchRequest) decodeNumbered(kind readKind, res *engine.Result) error {
 			r.processed = true // Only processed events have a row.
 			continue
 		}
-		if kind == readByKey {
+		if r.key != nil {
 			r.isUnique = true
 			if r.id, ok = row[cols[fetchedID]].Bytes(); !ok {
 				continue

@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"strings"
 
 	"github.com/quorate/quorate/internal/base/failure"
 	"github.com/quorate/quorate/internal/sql/declared"
@@ -21,7 +20,7 @@ var ErrTaken = errors.New("key taken")
 
 // TakenError reports that another record has a key. It matches [ErrTaken], and never contains the key.
 type TakenError struct {
-	// Field is the JSON name of the unique field.
+	// Field is the text of the unique key, such as "email" or "tenant, lower(email)".
 	Field string
 }
 
@@ -53,11 +52,10 @@ func explainKeys(p *plan.Plan, batch []*Write, err error) error {
 		return p.AttributeError(err)
 	}
 	if field, ok := keys.Refusal(err, declared.KeyTaken); ok {
-		return explained{&TakenError{Field: field}, err}
+		return explained{&TakenError{Field: keys.Field{Name: field}.Text()}, err}
 	}
-	if field, ok := keys.Refusal(err, declared.KeyTooLong); ok {
-		reason := fmt.Sprintf("is longer than %d bytes", declared.MaxKeySize)
-		return explained{&InvalidError{Field: fmt.Sprintf("the key in the field %q", field), Reason: reason, TooLarge: true}, err}
+	if invalid := keys.Unstorable(err); invalid != nil {
+		return explained{invalid, err}
 	}
 	if p.RefusedAtAbsentKey(err) {
 		return explained{fmt.Errorf("execution %q: %w: another writer has taken a key that was absent", batch[0].encoded.ID, ErrConflict), err}
@@ -67,7 +65,13 @@ func explainKeys(p *plan.Plan, batch []*Write, err error) error {
 
 // mayPassKeysOn reports whether a refused write could succeed if its records gave up their keys first.
 func mayPassKeysOn(w *Write, reason error) bool {
-	return w.joint != nil && len(w.joint.Commits) > 1 && !w.joint.ReleasesKeys && errors.Is(reason, ErrTaken)
+	return w.joint != nil && len(w.joint.Commits) > 1 && errors.Is(reason, ErrTaken) && !w.joint.ReleasesKeys[refusedForm(reason)]
+}
+
+// refusedForm returns the form of the key that an [ErrTaken] is about.
+func refusedForm(reason error) keys.Form {
+	name, _ := keys.Refusal(reason, declared.KeyTaken)
+	return keys.Field{Name: name}.Form()
 }
 
 // learnUniqueFields reads the declarations. A role that may not read them only loses what [keys.Unique] is good for.
@@ -95,71 +99,13 @@ func (bridge) PrepareLoadBy(k keys.Key) (*Read, error) {
 	if err := k.Check(); err != nil {
 		return nil, err
 	}
+	if k.Field.Form() == keys.Sorted {
+		return &Read{kind: readBySortedKey, key: &k}, nil
+	}
 	return &Read{kind: readByKey, key: &k}, nil
-}
-
-// undeclared returns the error for a lookup by a field whose keys are missing or incomplete.
-func undeclared(f keys.Field, call string) error {
-	return &keys.UndeclaredError{Field: f, Call: call}
 }
 
 // lacksKeyTables reports whether a query with keys has failed because their tables are missing.
 func lacksKeyTables(err error) bool {
 	return failure.Refused(err) && !errors.Is(err, engine.ErrUnauthorized) && !errors.Is(err, ErrTooLarge)
-}
-
-// keyOf returns the key for which a label of the query stands, if it does.
-func (l *listBuilder) keyOf(label Label) (keys.Key, bool) {
-	field, isKey := strings.CutPrefix(label.Name, keys.LabelPrefix)
-	return keys.Key{Field: keys.Field{Definition: l.query.DefinitionID, Name: field}, Value: label.Value}, isKey
-}
-
-// tableOf returns the table in which to find a label.
-func (l *listBuilder) tableOf(label Label) string {
-	if _, isKey := l.keyOf(label); isKey {
-		return "quorate_keys"
-	}
-	return "quorate_labels"
-}
-
-// addName appends sql, and the name that a label has in its table.
-func (l *listBuilder) addName(sql string, label Label) {
-	if k, isKey := l.keyOf(label); isKey {
-		l.add(sql+keys.NameOf("?", "?"), engine.Text(k.Field.Definition), engine.Text(k.Field.Name))
-	} else {
-		l.add(sql+"?", engine.Text(label.Name))
-	}
-}
-
-// keyFields returns the fields by which the query selects.
-func (l *listBuilder) keyFields() (fields []keys.Field) {
-	for _, label := range l.labels {
-		if k, isKey := l.keyOf(label); isKey {
-			fields = append(fields, k.Field)
-		}
-	}
-	return fields
-}
-
-// queryByKeys sends a query with run, and fails unless the keys of some fields are complete in the snapshot that it reads.
-func queryByKeys(stmts []engine.Statement, fields []keys.Field, run func([]engine.Statement) ([]engine.Result, error)) ([]engine.Result, error) {
-	const call = "EnsureIndex or EnsureUnique"
-	first := len(stmts)
-	for _, f := range fields {
-		args := []engine.Value{engine.Text(f.Definition), engine.Text(f.Name)}
-		stmts = append(stmts, engine.Statement{Name: "key name", SQL: `SELECT 1 AS ready WHERE ` + keys.NameOf("?", "?") + ` IS NOT NULL`, Args: args})
-	}
-	results, err := run(stmts)
-	if len(fields) > 0 && lacksKeyTables(err) {
-		return nil, undeclared(fields[0], call)
-	}
-	if err != nil {
-		return nil, err
-	}
-	for i, f := range fields {
-		if results[first+i].Len() == 0 {
-			return nil, undeclared(f, call)
-		}
-	}
-	return results, nil
 }

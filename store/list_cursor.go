@@ -9,22 +9,60 @@ import (
 	"strings"
 	"unicode/utf8"
 
+	"github.com/quorate/quorate/internal/sql/facts"
 	"github.com/quorate/quorate/store/engine"
 )
 
 // maxCursorID is the size of the longest id in a cursor. Only other services can write longer ids.
 const maxCursorID = 64 << 10
 
-// filterHash identifies the filters of a query, so that a cursor is refused with any other filters.
+// filterHash identifies the filters of a query, so that a cursor is refused with any other filters. It leaves out
+// From and Before, which a program may compute from the present time.
 func filterHash(q *ListQuery) uint64 {
 	h := fnv.New64a()
 	statuses := slices.Clone(q.Status)
 	slices.Sort(statuses)
-	fmt.Fprintf(h, "%q %q %t %q %q %q %d %d", slices.Compact(statuses), q.DefinitionID, q.RootsOnly, q.ParentID, q.Labels, q.Error, q.FinishedBefore.UnixMicro(), q.NotMovedSince.UnixMicro())
+	labels := slices.DeleteFunc(slices.Clone(q.Labels), func(l Label) bool { return l.Name == facts.LabelUnexpired })
+	fmt.Fprintf(h, "%q %q %t %q %q %q %d %d", slices.Compact(statuses), q.DefinitionID, q.RootsOnly, q.ParentID, labels, q.Error, q.FinishedBefore.UnixMicro(), q.NotMovedSince.UnixMicro())
 	if q.IDPrefix != "" || q.NewestFirst || !q.MovedSince.IsZero() { // as in 0.13, whose cursors stay valid during an upgrade
 		fmt.Fprintf(h, " %q %t %d", q.IDPrefix, q.NewestFirst, q.MovedSince.UnixMicro())
 	}
+	if q.Reverse {
+		fmt.Fprint(h, " reverse")
+	}
 	return h.Sum64()
+}
+
+// keyEnd separates a sorted key from the id in a cursor. No key contains it.
+const keyEnd = "\x00"
+
+// takeCursor validates the query's cursor, and notes where it stands.
+func (l *listBuilder) takeCursor() (err error) {
+	if l.cursorTime, l.cursorID, err = parseCursor(l.query.Cursor, l.filterHash); err != nil {
+		return err
+	}
+	if l.isOrderedByKey() {
+		l.cursorKey, l.cursorID, _ = strings.Cut(l.cursorID, keyEnd)
+	}
+	// Other services may have written an id that Quorate would refuse, and the list must be able to
+	// continue after it. So only ids that the database cannot store are refused.
+	isStorable := !strings.Contains(l.cursorID, "\x00") && utf8.ValidString(l.cursorID) && utf8.ValidString(l.cursorKey)
+	if l.dialect == engine.PostgreSQL && !isStorable {
+		return &InvalidError{Field: "Cursor", Reason: "holds an id that PostgreSQL cannot hold"}
+	}
+	return nil
+}
+
+// cursorAfter returns the cursor of a page that ends with a row.
+func (l *listBuilder) cursorAfter(row listedRow) string {
+	last := row.ID
+	if l.isOrderedByKey() {
+		last = row.sortKey + keyEnd + last
+	}
+	if l.isDescending() && len(last) > maxCursorID { // makeCursor would round the id up, so the next page would repeat it.
+		last = strings.ToValidUTF8(last[:maxCursorID], "")
+	}
+	return makeCursor(row.sortTime, last, l.filterHash)
 }
 
 // makeCursor encodes the sort time and the id of a page's last execution, in URL-safe base64. A
@@ -42,7 +80,7 @@ func makeCursor(moved int64, last string, filter uint64) string {
 }
 
 // parseCursor is the inverse of makeCursor. An empty cursor gives zero values.
-func parseCursor(cursor string, filter uint64, dialect engine.Dialect) (moved int64, last string, err error) {
+func parseCursor(cursor string, filter uint64) (moved int64, last string, err error) {
 	if cursor == "" {
 		return 0, "", nil
 	}
@@ -53,11 +91,6 @@ func parseCursor(cursor string, filter uint64, dialect engine.Dialect) (moved in
 	}
 	if makeCursor(moved, last, filter) != cursor {
 		return 0, "", &InvalidError{Field: "Cursor", Reason: "was not returned by a list with these filters; use the same filters, or start again without a cursor"}
-	}
-	// Other services may have written an id that Quorate would refuse, and the list must be able to
-	// continue after it. So only ids that the database cannot store are refused.
-	if dialect == engine.PostgreSQL && (strings.IndexByte(last, 0) >= 0 || !utf8.ValidString(last)) {
-		return 0, "", &InvalidError{Field: "Cursor", Reason: "holds an id that PostgreSQL cannot hold"}
 	}
 	return moved, last, nil
 }

@@ -38,11 +38,14 @@ func withEditLabel(labels []plan.Label, c *plan.Commit, now int64) []plan.Label 
 	return append(labels, plan.Label{Name: labelEdited + c.Definition, Value: c.List + editTimeSuffix(now)})
 }
 
-// parts returns a builder for each statement of the query, in the order of their results. It leaves out a part that
-// the cursor has passed.
+// parts returns a builder for each statement of the query, in the order of their results unless they are the ranges of a
+// key. It leaves out a part that the cursor has passed.
 func (l *listBuilder) parts() []*listBuilder {
 	if l.matchesNothing {
 		return nil
+	}
+	if l.scansSortedKey() {
+		return l.rangeParts()
 	}
 	// A query by label reads all executions with that label, whatever their times.
 	if l.query.MovedSince.IsZero() || len(l.labels) > 0 || l.movedSince() <= movedStep {
@@ -114,6 +117,7 @@ func (l *listBuilder) fromEdits(limit engine.Value) {
 		l.add(" AND p.quorate_moved>0 AND p.quorate_moved<?", engine.Int(bounded(t).UnixMicro()))
 	}
 	l.addPrefixConditions("p")
+	l.addUnexpired("p")
 	l.add(order+" LIMIT ?)", limit)
 	if l.dialect == engine.PostgreSQL {
 		l.add(" e")

@@ -57,6 +57,9 @@ func (s *Store) Errors(ctx context.Context, q ListQuery) ([]ErrorCount, error) {
 	if err != nil {
 		return nil, err
 	}
+	if err := s.readClock(ctx, l); err != nil {
+		return nil, err
+	}
 	found, err := count(ctx, l)
 	if err != nil {
 		return nil, err

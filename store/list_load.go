@@ -11,6 +11,8 @@ import (
 
 const (
 	listAndLoadName = "list and load"
+	// byKey ends the name of a statement that also selects a sorted key.
+	byKey = " by key"
 	// maxLoadedPage keeps the response within the bounds of large.go.
 	maxLoadedPage = 1000
 )
@@ -20,13 +22,12 @@ func (l *listBuilder) mayLoad(level Consistency) bool {
 	return level == Linearizable && l.limit <= maxLoadedPage && !l.readsEdits
 }
 
-// decodeListed returns the execution of each item, or nil in its place. The items are the first rows of the result.
-func (s *Store) decodeListed(ctx context.Context, res *engine.Result, items []Summary) ([]*Execution, error) {
+// decodeListed sets the execution of each item, if it can. The items are the first rows of the result.
+func (s *Store) decodeListed(ctx context.Context, res *engine.Result, items []listedRow) error {
 	cols, err := columns(res, "id", "version", "token", "data", "definition_id", "created", "moved")
 	if err != nil {
-		return nil, err
+		return err
 	}
-	executions := make([]*Execution, len(items))
 	hasExpiry := false
 	for i := range items {
 		r := Read{id: items[i].ID}
@@ -36,12 +37,12 @@ func (s *Store) decodeListed(ctx context.Context, res *engine.Result, items []Su
 		// The cache could not be read before the request, so a later version may be that of a concurrent commit.
 		r.knownBefore = s.versions.lookup(r.id)
 		if s.checkLoadedVersion(&r, true /* isTentative */) == nil {
-			executions[i] = r.exec
+			items[i].execution = r.exec
 			hasExpiry = hasExpiry || r.foundExpiry()
 		}
 	}
 	if hasExpiry {
 		_, err = expiry{s}.Now(ctx) // Its callers can then judge the expiry without waiting.
 	}
-	return executions, err
+	return err
 }

@@ -13,26 +13,26 @@ import (
 
 // labelOrder orders the rows of one label by id. Including the name keeps the planner from using the
 // primary key.
-const labelOrder = "l.name,l.execution_id"
+func (l *listBuilder) labelOrder() string { return l.inDirection("l.name", "l.execution_id") }
 
-// fromLabelsOnPostgres is the PostgreSQL form of [listBuilder.fromLabels]. It scans the index for the first label
-// (l), looks up the execution of each match (e), and then checks that execution's other labels (o).
-func (l *listBuilder) fromLabelsOnPostgres() {
-	first := l.labels[0]
+// fromLabelOnPostgres scans the index for a label (l), and looks up the execution of each match (e).
+func (l *listBuilder) fromLabelOnPostgres(label listLabel) {
 	l.add(" FROM (")
-	for i, value := range l.valuesOf(first) {
+	for i, value := range l.valuesOf(label) {
 		if i > 0 {
 			l.add(" UNION ALL ")
 		}
-		l.addName("(SELECT l.name,l.execution_id FROM "+l.tableOf(first)+" l"+query.NoSort+" WHERE l.name=ANY(ARRAY[", first)
-		l.add("]) AND l.value=? ORDER BY "+labelOrder+")", value)
+		l.addName("(SELECT l.name,l.execution_id FROM "+label.table()+" l"+query.NoSort+" WHERE l.name=ANY(ARRAY[", label)
+		l.add("]) AND l.value=? ORDER BY "+l.labelOrder()+")", value)
 	}
 	l.add(") l CROSS JOIN LATERAL (SELECT * FROM executions x WHERE " + l.inByteOrder("x.id") + "=l.execution_id OFFSET 0) e WHERE true")
-	for _, label := range l.labels[1:] {
-		values := l.valuesOf(label)
-		l.addName(" AND (SELECT o.value FROM "+l.tableOf(label)+" o WHERE o.execution_id=l.execution_id AND o.name||''=", label)
-		l.add(") IN ("+query.Marks(len(values))+")", values...)
-	}
+}
+
+// addLabelConditionOnPostgres appends the condition that the execution of l also has a label.
+func (l *listBuilder) addLabelConditionOnPostgres(label listLabel) {
+	values := l.valuesOf(label)
+	l.addName(" AND (SELECT o.value FROM "+label.table()+" o WHERE o.execution_id=l.execution_id AND o.name||''=", label)
+	l.add(") IN ("+query.Marks(len(values))+")", values...)
 }
 
 // maxSortedByTime chooses the plan for a list with an id prefix that is ordered by time. If fewer
@@ -47,7 +47,7 @@ func (l *listBuilder) fromStatusIndexOnPostgres(limit engine.Value) {
 	// ANY keeps the definition in the sort order. With plain equality, the primary key would satisfy that
 	// order too.
 	const byID, byTime = executions + "ANY(ARRAY[d.x])", executions + "d.x"
-	idOrder := " ORDER BY p.definition_id," + l.inByteOrder("p.id")
+	idOrder := " ORDER BY " + l.inDirection("p.definition_id", l.inByteOrder("p.id"))
 	timeOrder := " ORDER BY " + l.indexOrder("p")
 
 	l.add(" FROM d CROSS JOIN k CROSS JOIN LATERAL (")

@@ -23,7 +23,7 @@ func TestCursorGoesWithItsFilters(t *testing.T) {
 	for i, made := range filters {
 		cursor := makeCursor(7, "id", made)
 		for j, used := range filters {
-			moved, last, err := parseCursor(cursor, used, engine.SQLite)
+			moved, last, err := parseCursor(cursor, used)
 			if i == j && (err != nil || last != "id" || moved != 7) || i != j && !errors.Is(err, ErrInvalid) {
 				t.Errorf("made with filters %d, used with %d: %q, %v", i, j, last, err)
 			}
@@ -39,7 +39,7 @@ func FuzzCursor(f *testing.F) {
 		f.Add(s)
 	}
 	f.Fuzz(func(t *testing.T, cursor string) {
-		moved, last, err := parseCursor(cursor, filter, engine.SQLite)
+		moved, last, err := parseCursor(cursor, filter)
 		switch {
 		case err != nil:
 			if !errors.Is(err, ErrInvalid) {

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/quorate/quorate/internal/sql/declared"
+	"github.com/quorate/quorate/internal/sql/keys"
 	"github.com/quorate/quorate/internal/sql/migration"
 	"github.com/quorate/quorate/internal/sql/schema"
 	"github.com/quorate/quorate/store/engine"
@@ -20,6 +21,8 @@ import (
 // Migrate writes nothing if the tables are up to date. It is safe to run concurrently, to interrupt
 // and to repeat. It leaves the engine open, and returns the same errors as [New]. If a row cannot
 // be converted, the error names the row. Correct it, and migrate again.
+//
+// It also repairs the keys of records that release 0.14 has declared, which reads those records once.
 //
 // On PostgreSQL, other processes can keep working. Migrate waits at most 400 ms for each lock
 // before it pauses and retries, and logs once that it is waiting. It builds the indexes for lists
@@ -50,7 +53,10 @@ func Migrate(ctx context.Context, eng engine.Engine) error {
 			return err
 		}
 	}
-	return s.schema.Complete(ctx)
+	if err := s.schema.Complete(ctx); err != nil {
+		return err
+	}
+	return keys.CheckAll(ctx, eng)
 }
 
 // MigrateDown returns all of Quorate's tables to the schema of the previous release, 0.14. This

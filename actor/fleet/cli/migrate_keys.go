@@ -46,7 +46,7 @@ func (c *call) migrateKeys(ctx context.Context, eng engine.Engine) error {
 		}
 	}
 	for i, field := range append(c.keys.unique, c.keys.index...) {
-		if err := keys.Declare(ctx, eng, field, i < len(c.keys.unique), "" /* command */); err != nil {
+		if err := keys.Declare(ctx, eng, keys.Request{Field: field, IsUnique: i < len(c.keys.unique)}); err != nil {
 			return fmt.Errorf("declare the key %v: %w", field, err)
 		}
 		isUsed, err := keys.IsUsed(ctx, eng, field)

@@ -26,6 +26,8 @@ type Set struct {
 	List string
 	// SQLite has the triggers for that dialect.
 	SQLite []Trigger
+	// SQLiteView is a view that those triggers need, or zero. It comes and goes with them.
+	SQLiteView Trigger
 	// Function is what PostgreSQL calls after a row of a declared definition is inserted, deleted or updated. TG_ARGV has
 	// the definitions. After an update, it may be that only one of OLD and NEW is of a declared definition. It is also
 	// called once before a TRUNCATE, without a row.
@@ -35,6 +37,9 @@ type Set struct {
 	Function migration.Definer
 	// Columns are those whose update calls Function, separated by commas.
 	Columns string
+	// Marker is a text that the function and the first trigger of SQLite contain, and those of an earlier release lack.
+	// [Set.Enable] replaces triggers without it. It is empty if they have never changed.
+	Marker string
 }
 
 // Trigger is a trigger of SQLite.
@@ -45,7 +50,7 @@ type Trigger struct {
 }
 
 // All lists the sets.
-var All = []*Set{Keys, Watch}
+var All = []*Set{Keys, SortedKeys, Watch}
 
 // Change is a declaration or its withdrawal.
 type Change struct {
@@ -67,15 +72,21 @@ const patience = 5 * time.Second
 // The error is [engine.ErrSchema] if the role lacks a right, or if PostgreSQL did not grant the lock. After an error, the
 // rows may be stored without the triggers, so a row alone does not show that a declaration is in force.
 func (s *Set) Enable(ctx context.Context, eng engine.Engine, c Change) error {
+	if err := s.CreateTables(ctx, eng, c); err != nil {
+		return err
+	}
+	_, err := eng.Exec(enginectx.ByIndex.Mark(ctx), c.Statements)
+	if err == nil {
+		err = s.repair(ctx, eng, c)
+	}
+	return c.explain(err)
+}
+
+// CreateTables is the first step of [Set.Enable]. It ignores the statements of c.
+func (s *Set) CreateTables(ctx context.Context, eng engine.Engine, c Change) error {
 	err := errIfRestoring(ctx, eng)
 	if err == nil {
 		err = s.withRights().Run(ctx, eng)
-	}
-	if err == nil {
-		_, err = eng.Exec(enginectx.ByIndex.Mark(ctx), c.Statements)
-	}
-	if err == nil {
-		err = s.repair(ctx, eng, c)
 	}
 	return c.explain(err)
 }
@@ -107,11 +118,12 @@ func (s *Set) Withdraw(ctx context.Context, eng engine.Engine, c Change) error {
 	return c.explain(err)
 }
 
-// repair creates the triggers if a declared definition lacks them. Whatever they should have written meanwhile is still missing.
+// repair creates the triggers if a declared definition lacks them, or if they are outdated. Whatever they should have written
+// meanwhile is still missing.
 func (s *Set) repair(ctx context.Context, eng engine.Engine, c Change) error {
 	definitions, err := s.Definitions(ctx, eng)
 	for _, d := range definitions {
-		if !d.HasTriggers {
+		if !d.HasTriggers || d.isOutdated {
 			return c.withPatience(ctx, eng, s.install)
 		}
 	}
@@ -136,6 +148,8 @@ type Definition struct {
 	ID string
 	// HasTriggers tells that all triggers are present, and serve the definition.
 	HasTriggers bool
+
+	isOutdated bool
 }
 
 // Definitions returns the declared definitions in order. There are none if the tables are missing.
@@ -144,10 +158,11 @@ func (s *Set) Definitions(ctx context.Context, eng engine.Engine) (all []Definit
 	if !exists {
 		return nil, err
 	}
-	rows, err := read(ctx, eng, `SELECT d.definition_id AS id,CASE WHEN `+s.HasTriggers(eng.Traits().Dialect, "d.definition_id")+` THEN 1 ELSE 0 END AS served`+
-		` FROM (SELECT DISTINCT definition_id FROM `+s.List+`) d ORDER BY 1`)
+	dialect := eng.Traits().Dialect
+	rows, err := read(ctx, eng, `SELECT d.definition_id AS id,CASE WHEN `+s.HasTriggers(dialect, "d.definition_id")+` THEN 1 ELSE 0 END AS served,`+
+		`CASE WHEN `+s.IsOutdated(dialect)+` THEN 1 ELSE 0 END AS outdated FROM (SELECT DISTINCT definition_id FROM `+s.List+`) d ORDER BY 1`)
 	for _, row := range rows {
-		all = append(all, Definition{row.Text(0), row.Int(1) == 1})
+		all = append(all, Definition{row.Text(0), row.Int(1) == 1, row.Int(2) == 1})
 	}
 	return all, err
 }

@@ -5,10 +5,11 @@ import (
 
 	"github.com/quorate/quorate/internal/sql/facts"
 	"github.com/quorate/quorate/internal/sql/migration"
+	"github.com/quorate/quorate/internal/sql/query"
 	"github.com/quorate/quorate/store/engine"
 )
 
-// Keys indexes the fields of records: see package keys.
+// Keys has the plain keys of records: see package keys.
 var Keys = &Set{
 	Component: migration.Component{Name: "keys", Version: 1, DDL: []string{
 		`CREATE TABLE IF NOT EXISTS quorate_keys(execution_id TEXT NOT NULL,name TEXT NOT NULL,value TEXT NOT NULL,PRIMARY KEY(execution_id,name)) WITHOUT ROWID`,
@@ -23,20 +24,17 @@ var Keys = &Set{
 		// INSERT OR REPLACE does not run the trigger for deletions, so a new row may find keys under its id.
 		{Name: "quorate_keys_inserted", Text: `AFTER INSERT ON executions BEGIN DELETE FROM quorate_keys WHERE execution_id=new.id; ` + insertKeys},
 		{Name: "quorate_keys_updated", Text: `AFTER UPDATE OF ` + keyColumns + ` ON executions WHEN old.id<>new.id OR old.definition_id<>new.definition_id` +
-			` OR EXISTS(SELECT 1 FROM quorate_fields f WHERE definition_id=new.definition_id AND ` + KeyIn(engine.SQLite, "new.data", "field") +
+			` OR EXISTS(SELECT 1 FROM quorate_fields f WHERE definition_id=new.definition_id AND ` + plainKeySQLite("new.data", "field") +
 			` IS NOT (SELECT value FROM quorate_keys WHERE execution_id=new.id AND name=f.name))` +
 			` BEGIN DELETE FROM quorate_keys WHERE execution_id IN (old.id,new.id); ` + insertKeys},
 		{Name: "quorate_keys_deleted", Text: `AFTER DELETE ON executions BEGIN DELETE FROM quorate_keys WHERE execution_id=old.id; END`},
 	},
-	Function: migration.Definer{
-		Name: "quorate_set_keys",
-		// The function's plans are cached, and may be made while the tables are empty.
-		Header:    "() RETURNS trigger SET enable_seqscan=off",
-		Body:      setKeysPostgres,
-		Tables:    []string{"quorate_fields", "quorate_keys", "quorate_keys_changed", "quorate_labels"},
-		Functions: []string{"quorate_json"},
-	},
+	Function: keysFunction{
+		name: "quorate_set_keys", keys: "quorate_keys", fields: "quorate_fields",
+		rows: PlainRows(engine.PostgreSQL, "context", "f.field"), field: "f.field", isUnique: "name>='" + UniqueMark + "'",
+	}.definer(),
 	Columns: keyColumns,
+	Marker:  "json_each", // The triggers of release 0.14 find only the member that has exactly the field's name.
 }
 
 const keyColumns = "id,definition_id,data"
@@ -47,80 +45,135 @@ const (
 	UniqueMark = "u"
 )
 
-// The triggers refuse a write with one of these messages, followed by the field.
 const (
-	KeyTaken   = "quorate: another record has this key in the field "
-	KeyTooLong = "quorate: the key is too long in the field "
+	// MaxKeySize is the size of the longest key, in bytes. PostgreSQL can index it together with the longest id.
+	MaxKeySize = 1024
+	// MaxElements is the length of the longest slice in a key.
+	MaxElements = 100
 )
+
+// Verdict says what becomes of a key that is computed from a document.
+type Verdict int64
+
+const (
+	// Shared is a key whose last field is empty. Any number of records may have it.
+	Shared Verdict = iota
+	// Exclusive is a key that only one record may have if its declaration is unique.
+	Exclusive
+	// The triggers refuse a write whose key has one of the remaining verdicts.
+	TooLong
+	HasNUL
+	TooManyElements
+	Misfit
+)
+
+func (v Verdict) sql() string { return strconv.Itoa(int(v)) }
+
+// KeyTaken and the messages in Refusals are those with which the triggers refuse a write. The field follows, and a sorted
+// one stands in angle brackets.
+const KeyTaken = "quorate: another record has this key in the field "
+
+// Refusals has the message for each verdict that refuses a write.
+var Refusals = map[Verdict]string{
+	TooLong:         "quorate: the key is too long in the field ",
+	HasNUL:          "quorate: the key has a NUL character in the field ",
+	TooManyElements: "quorate: the slice has too many elements in the field ",
+	Misfit:          "quorate: a value is of another kind than declared in the field ",
+}
+
+// refusalFor returns an expression for the message of a verdict that refuses a write.
+func refusalFor(verdict string) string {
+	sql := `CASE ` + verdict
+	for v := TooLong; v <= Misfit; v++ {
+		sql += ` WHEN ` + v.sql() + ` THEN '` + Refusals[v] + `'`
+	}
+	return sql + ` END`
+}
 
 // HolderMayExpire follows the field of [KeyTaken], unless the record that has the key has no expiry.
 const HolderMayExpire = " (unless that record has expired)"
 
 // noteOnHolder returns an expression for [HolderMayExpire] or an empty text. On PostgreSQL, the holder may be gone by now.
-func noteOnHolder(name, value string) string {
-	return `coalesce((SELECT '' FROM quorate_keys k WHERE k.name=` + name + ` AND k.value=` + value +
-		` AND NOT ` + facts.SQLHasExpiry("k.execution_id") + `),'` + HolderMayExpire + `')`
+func noteOnHolder(holder string) string {
+	return `CASE WHEN ` + holder + ` IS NULL OR ` + facts.SQLHasExpiry(holder) + ` THEN '` + HolderMayExpire + `' ELSE '' END`
 }
 
-// insertKeys raises an error itself, because the OR REPLACE or OR IGNORE of a statement would override the unique index.
-// Before SQLite 3.47, RAISE takes only a constant. An invalid JSON path is an error that can name the field.
+// raise returns an expression with which a trigger of SQLite fails. Before SQLite 3.47, RAISE takes only a constant, but
+// an invalid JSON path is an error that quotes any text.
+//
+// The triggers look for a duplicate themselves, because the OR REPLACE or OR IGNORE of a statement would override the
+// unique index.
+func raise(message string) string { return `json_extract('{}',` + message + `)` }
+
+// raiseIfTaken returns an expression for a key, which fails if holders selects a row k. field is an expression.
+func raiseIfTaken(key, holders, field string) string {
+	message := `'` + KeyTaken + `'||` + field + `||CASE WHEN ` + facts.SQLHasExpiry("k.execution_id") + ` THEN '` + HolderMayExpire + `' ELSE '' END`
+	return `coalesce((SELECT ` + raise(message) + ` FROM ` + holders + `),` + key + `)`
+}
+
 var insertKeys = `INSERT INTO quorate_keys SELECT new.id,n,CASE` +
-	` WHEN ` + SizeOf(engine.SQLite, "v") + `>` + strconv.Itoa(MaxKeySize) + ` THEN json_extract('{}','` + KeyTooLong + `'||field)` +
-	` WHEN is_unique AND EXISTS(SELECT 1 FROM quorate_keys WHERE name=n AND value=v) THEN json_extract('{}','` + KeyTaken + `'||field||` + noteOnHolder("n", "v") + `) ELSE v END` +
-	// The OFFSET keeps SQLite from compiling the key again at each of its uses.
-	` FROM (SELECT name AS n,field,is_unique,` + KeyIn(engine.SQLite, "new.data", "field") + ` AS v FROM quorate_fields WHERE definition_id=new.definition_id LIMIT -1 OFFSET 0)` +
+	` WHEN ` + isTooLong(engine.SQLite, "v", strconv.Itoa(MaxKeySize)) + ` THEN ` + raise(`'`+Refusals[TooLong]+`'||field`) +
+	` WHEN ` + hasNUL(engine.SQLite, "v") + ` THEN ` + raise(`'`+Refusals[HasNUL]+`'||field`) +
+	` ELSE ` + raiseIfTaken("v", `quorate_keys k WHERE is_unique AND name=n AND value=v`, "field") + ` END` +
+	` FROM (SELECT name AS n,field,is_unique,` + plainKeySQLite("new.data", "field") + ` AS v FROM quorate_fields WHERE definition_id=new.definition_id` + query.Unmerged(engine.SQLite) + `)` +
 	` WHERE v IS NOT NULL; END`
 
-// setKeysPostgres does not let the unique index raise the error, whose DETAIL would put the key into the server's log.
+// PlainRows returns a query for the key that a document has in a plain field, as the columns value and verdict. It has no
+// row if the member is missing, null or empty. source is the result of [KeySource].
 //
-// A writer at REPEATABLE READ would miss the declarations and keys that were added after its snapshot. Whoever adds those
-// also updates the row of quorate_keys_changed, so that such a writer gets a serialization failure.
-var setKeysPostgres = `DECLARE context text; names text[]; fields text[]; keys text[];
-BEGIN
-	IF TG_OP='TRUNCATE' THEN
-		DELETE FROM quorate_keys WHERE true;
-		RETURN NULL;
-	END IF;
-	IF current_setting('transaction_isolation')<>'read committed' THEN
-		INSERT INTO quorate_keys_changed VALUES(1) ON CONFLICT DO NOTHING;
-	END IF;
-	context:=quorate_json(NEW.data,'context');
-	SELECT array_agg(name),array_agg(field),array_agg(quorate_json(context,field)) INTO names,fields,keys
-		FROM quorate_fields WHERE definition_id=NEW.definition_id COLLATE "C";
-	DELETE FROM quorate_keys WHERE execution_id=coalesce(OLD.id,NEW.id) COLLATE "C"
-		AND (OLD.id<>NEW.id OR value IS DISTINCT FROM keys[array_position(names,name)]);
-	FOR i IN 1..coalesce(cardinality(names),0) LOOP
-		CONTINUE WHEN coalesce(keys[i],'')='' OR names[i]=ANY(ARRAY(SELECT name FROM quorate_keys WHERE execution_id=NEW.id COLLATE "C"));
-		IF octet_length(keys[i])>` + strconv.Itoa(MaxKeySize) + ` THEN
-			RAISE check_violation USING MESSAGE='` + KeyTooLong + `'||fields[i];
-		END IF;
-		INSERT INTO quorate_keys VALUES(NEW.id,names[i],keys[i]) ON CONFLICT DO NOTHING;
-		IF NOT FOUND THEN
-			RAISE unique_violation USING MESSAGE='` + KeyTaken + `'||fields[i]||` + noteOnHolder("names[i]", "keys[i]") + `;
-		END IF;
-	END LOOP;
-	RETURN NULL;
-END`
-
-// MaxKeySize is the size of the longest key, in bytes. PostgreSQL can index it together with the longest id.
-const MaxKeySize = 1024
-
-// KeyIn returns an expression for the key in a field of a document, or null if there is none.
-func KeyIn(d engine.Dialect, data, field string) string {
+// Like Go's decoder, it reads the last member whose name matches, whatever its case.
+func PlainRows(d engine.Dialect, source, field string) string {
+	key := plainKeySQLite(source, field)
 	if d == engine.PostgreSQL {
-		return `nullif(quorate_json(quorate_json(` + data + `,'context'),` + field + `),'')`
+		key = `(SELECT nullif(m.value,'') FROM json_each_text(` + source + `) WITH ORDINALITY m` +
+			` WHERE lower(m.key COLLATE "C")=lower(` + field + ` COLLATE "C") AND m.value IS NOT NULL ORDER BY m.ordinality DESC LIMIT 1)`
 	}
-	data = `CAST(` + data + ` AS TEXT)`
-	member := data + `,'$.context."'||` + field + `||'"'`
-	// SQLite would round an integer above 63 bits. With a second path it returns JSON, such as [17,null].
-	return `nullif(CASE WHEN NOT json_valid(` + data + `) THEN NULL WHEN json_type(` + member + `)='integer'` +
-		` THEN trim(json_extract(` + member + `,'$[0]'),'[,nul]') ELSE CAST(json_extract(` + member + `) AS TEXT) END,'')`
+	return `SELECT v AS value,CASE WHEN ` + hasNUL(d, "v") + ` THEN ` + HasNUL.sql() +
+		` WHEN ` + isTooLong(d, "v", strconv.Itoa(MaxKeySize)) + ` THEN ` + TooLong.sql() + ` ELSE ` + Exclusive.sql() + ` END AS verdict` +
+		` FROM (SELECT ` + key + ` AS v` + query.Unmerged(d) + `) p WHERE v IS NOT NULL`
 }
 
-// SizeOf returns an expression for the size of a text in bytes.
-func SizeOf(d engine.Dialect, text string) string {
-	if d == engine.PostgreSQL {
-		return `octet_length(` + text + `)`
+// plainKeySQLite returns an expression for the key in a field of a document, or null if there is none.
+func plainKeySQLite(data, field string) string {
+	return `nullif((SELECT CASE typeof(m.atom) WHEN 'real' THEN ` + numberText("m") + ` ELSE m.value||'' END FROM json_each(` + ifValid(data) + `,'$.context') m` +
+		` WHERE m.key=` + field + ` COLLATE NOCASE AND m.type<>'null' ORDER BY m.id DESC),'')`
+}
+
+// ifValid returns the text of a document, or null if another service has stored something that is not JSON.
+func ifValid(data string) string {
+	return `CASE WHEN json_valid(CAST(` + data + ` AS TEXT)) THEN CAST(` + data + ` AS TEXT) END`
+}
+
+// asArray returns the JSON of a row of json_each, as the first element of an array. That is what json_extract returns if it
+// gets a second path.
+func asArray(row string) string { return `json_extract(` + row + `.json,` + row + `.fullkey,'$.none')` }
+
+// numberText returns a number as it is written. SQLite would round a fraction, or an integer above 63 bits.
+func numberText(row string) string { return `trim(` + asArray(row) + `,'[,nul]')` }
+
+// nulMark takes the place of a NUL on PostgreSQL, whose texts cannot hold one.
+const nulMark = "nul-5c1e7b0a93d4f268"
+
+// KeySource returns an expression for what [PlainRows] and [SortedRows] read of a document. That is the document on SQLite.
+// On PostgreSQL it is the context, or null if there is none.
+func KeySource(d engine.Dialect, data string) string {
+	if d == engine.SQLite {
+		return data
 	}
-	return `length(CAST(` + text + ` AS BLOB))`
+	marked := `replace(replace(` + data + `,'\\','\u005c'),'\u0000','` + nulMark + `')`
+	return `CASE quorate_json_type(` + data + `,'context') WHEN 'object' THEN quorate_json(` + marked + `,'context')::json END`
+}
+
+func hasNUL(d engine.Dialect, text string) string {
+	if d == engine.PostgreSQL {
+		return `strpos(` + text + `,'` + nulMark + `')>0`
+	}
+	return `instr(` + text + `,char(0))`
+}
+
+func isTooLong(d engine.Dialect, text, limit string) string {
+	if d == engine.PostgreSQL {
+		return `octet_length(` + text + `)>` + limit
+	}
+	return `length(CAST(` + text + ` AS BLOB))>` + limit
 }

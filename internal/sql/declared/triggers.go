@@ -35,12 +35,29 @@ func (s *Set) HasTriggers(d engine.Dialect, definition string) string {
 		` AND position(`+zero+`||convert_to(%s,getdatabaseencoding())||`+zero+` IN `+zero+`||tgargs)>0)=%d`, list, definition, len(names))
 }
 
+// IsOutdated returns a condition in SQL: the triggers are those of an earlier release.
+func (s *Set) IsOutdated(d engine.Dialect) string {
+	first := s.triggerNames(d)[0]
+	switch {
+	case s.Marker == "":
+		return `false`
+	case d == engine.PostgreSQL:
+		return `EXISTS(SELECT 1 FROM pg_trigger t WHERE t.tgrelid='executions'::regclass AND t.tgname='` + first + `'` +
+			` AND strpos((SELECT p.prosrc FROM pg_proc p WHERE p.oid=t.tgfoid),'` + s.Marker + `')=0)`
+	default:
+		return `EXISTS(SELECT 1 FROM sqlite_master WHERE type='trigger' AND name='` + first + `' AND instr(sql,'` + s.Marker + `')=0)`
+	}
+}
+
 // install creates the triggers for the definitions in the list.
 func (s *Set) install(ctx context.Context, eng engine.Engine) error {
 	if eng.Traits().Dialect == engine.PostgreSQL {
 		return eng.Define(ctx, []string{s.Function.Create(), s.rewritePostgres()})
 	}
-	var ddl []string
+	ddl := s.dropTriggers(engine.SQLite) // That is one transaction with their creation, so no write misses them.
+	if view := s.SQLiteView; view.Name != "" {
+		ddl = append(ddl, `CREATE VIEW IF NOT EXISTS `+view.Name+` `+view.Text)
+	}
 	for _, t := range s.SQLite {
 		ddl = append(ddl, `CREATE TRIGGER IF NOT EXISTS `+t.Name+` `+t.Text)
 	}
@@ -70,6 +87,9 @@ func (s *Set) dropTriggers(d engine.Dialect) (ddl []string) {
 	}
 	for _, name := range s.triggerNames(d) {
 		ddl = append(ddl, `DROP TRIGGER IF EXISTS `+name)
+	}
+	if view := s.SQLiteView; view.Name != "" {
+		ddl = append(ddl, `DROP VIEW IF EXISTS `+view.Name)
 	}
 	return ddl
 }

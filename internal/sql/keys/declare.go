@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/quorate/quorate/internal/base/enginectx"
 	"github.com/quorate/quorate/internal/base/ids"
@@ -14,94 +15,185 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// Declaration is a row of quorate_fields.
+// Declaration is a row in the list of a form.
 type Declaration struct {
 	Field    Field
 	IsUnique bool
-	// IsReady tells that all records have their keys, and that the triggers are there to keep them.
+	// IsReady tells that lookups may use the keys, and that the triggers are there to keep them.
 	IsReady bool
+	// IsChecked tells that each record has been found to have exactly its keys. A ready declaration of release 0.14 has
+	// missed the members whose names differ in case, until it is declared again.
+	IsChecked bool
 
-	name string
+	// hasGaps tells that the check has met a record without a key, or with an empty last field.
+	hasGaps bool
+	name    string
 }
 
-// Declarations returns all declarations, in order. The tables must exist.
-func Declarations(ctx context.Context, eng engine.Engine) (all []Declaration, err error) {
-	rows, err := read(ctx, eng, engine.Statement{SQL: `SELECT f.definition_id AS definition_id,f.field AS field,f.is_unique AS is_unique,` +
-		`CASE WHEN ` + declared.Keys.HasTriggers(eng.Traits().Dialect, "f.definition_id") + ` THEN f.ready ELSE 0 END AS ready,f.name AS name FROM quorate_fields f ORDER BY 1,2,3`})
+// Declarations returns all declarations, in order.
+func Declarations(ctx context.Context, eng engine.Engine) (all []Declaration, _ error) {
+	d := eng.Traits().Dialect
+	hasGaps := `NULL` // A database that only release 0.14 has used lacks the tables of sorted keys, and the checks among them.
+	var lists []string
+	for _, form := range []Form{Sorted, Plain} {
+		set := form.Set()
+		exists, err := set.Exists(ctx, eng)
+		if err != nil {
+			return nil, err
+		}
+		if !exists {
+			continue
+		}
+		if form == Sorted {
+			hasGaps = `(SELECT c.has_gaps FROM quorate_keys_checked c WHERE c.name=f.name)`
+		}
+		lists = append(lists, `SELECT f.definition_id AS definition_id,f.field AS field,f.is_unique AS is_unique,f.name AS name,`+
+			`CASE WHEN `+set.HasTriggers(d, "f.definition_id")+` THEN f.ready ELSE 0 END AS ready,`+
+			`CASE WHEN `+set.IsOutdated(d)+` THEN -1 ELSE coalesce(`+hasGaps+`,-1) END AS has_gaps FROM `+set.List+` f`)
+	}
+	if len(lists) == 0 {
+		return nil, nil
+	}
+	rows, err := read(ctx, eng, engine.Statement{SQL: strings.Join(lists, ` UNION ALL `) + ` ORDER BY 1,2,3`})
 	for _, row := range rows {
-		all = append(all, Declaration{Field{row.Text(0), row.Text(1)}, row.Int(2) == 1, row.Int(3) == 1, row.Text(4)})
+		found := Declaration{Field: Field{row.Text(0), row.Text(1)}, IsUnique: row.Int(2) == 1, name: row.Text(3), IsReady: row.Int(4) == 1}
+		found.IsChecked, found.hasGaps = found.IsReady && row.Int(5) >= 0, row.Int(5) == 1
+		all = append(all, found)
 	}
 	return all, err
 }
 
+// Request asks for a declaration.
+type Request struct {
+	Field    Field
+	IsUnique bool
+	// RefusesGaps makes a record without the key's last field a violation: see [Typed.FillsGaps].
+	RefusesGaps bool
+	// Command is [declared.Change.Command].
+	Command string
+	// Progress, if set, gets the number of records that have their keys, after each page.
+	Progress func(records int)
+}
+
+// isServedBy reports whether a declaration would serve the request once it is checked. A unique key is also an index.
+func (r Request) isServedBy(d Declaration) bool {
+	return d.Field == r.Field && d.IsReady && (d.IsUnique || !r.IsUnique)
+}
+
 // Declare makes the database keep the keys of a field, and returns when all records have theirs. It only reads if that is
-// so already. It may be interrupted, repeated, and run by several processes at once. command is [declared.Change.Command].
+// so already. It may be interrupted, repeated, and run by several processes at once.
 //
-// If a stored record violates the declaration, Declare withdraws it. The error is then a [*DuplicateError] or an
-// [*engine.InvalidError].
-func Declare(ctx context.Context, eng engine.Engine, f Field, isUnique bool, command string) error {
-	if err := f.Check(); err != nil {
+// If a stored record violates the declaration, the error is a [*DuplicateError] or an [*engine.InvalidError]. Declare then
+// withdraws the declaration, unless that was ready before.
+func Declare(ctx context.Context, eng engine.Engine, r Request) error {
+	if err := r.Field.Check(); err != nil {
 		return err
 	}
-	serves := func(d Declaration) bool { return d.Field == f && d.IsReady && (d.IsUnique || !isUnique) }
-	exists, err := declared.Keys.Exists(ctx, eng)
 	// Another process may withdraw or renew the declaration meanwhile, so only a read shows that it is in force.
-	for ; err == nil; exists = true {
-		if exists {
-			if all, err := Declarations(ctx, eng); err != nil || slices.ContainsFunc(all, serves) {
-				return err
-			}
+	for {
+		all, err := Declarations(ctx, eng)
+		if err != nil {
+			return err
 		}
-		err = build(ctx, eng, Declaration{Field: f, IsUnique: isUnique}, command)
+		if at := slices.IndexFunc(all, r.isServedBy); at >= 0 {
+			if d := all[at]; d.IsChecked && !(d.hasGaps && r.RefusesGaps) {
+				return nil
+			}
+			r.IsUnique = all[at].IsUnique
+		}
+		if err := r.build(ctx, eng); err != nil {
+			return err
+		}
+	}
+}
+
+// CheckAll checks the ready declarations that have not been checked yet. It fails like [Declare].
+func CheckAll(ctx context.Context, eng engine.Engine) error {
+	all, err := Declarations(ctx, eng)
+	for _, d := range all {
+		if !d.IsReady || d.IsChecked {
+			continue
+		}
+		if err := Declare(ctx, eng, Request{Field: d.Field, IsUnique: d.IsUnique}); err != nil {
+			return fmt.Errorf("check the key %v: %w", d.Field, err)
+		}
 	}
 	return err
 }
 
-func build(ctx context.Context, eng engine.Engine, wanted Declaration, command string) error {
-	change := changeOf(eng, command, wanted.insertion(), noteChange)
-	if err := declared.Keys.Enable(ctx, eng, change); err != nil {
+func (r Request) build(ctx context.Context, eng engine.Engine) error {
+	form := r.Field.Form()
+	change := form.changeOf(eng, r.Command, r.insertion(), noteChange)
+	if err := createTables(ctx, eng, change); err != nil {
+		return err
+	}
+	if err := form.Set().Enable(ctx, eng, change); err != nil {
 		return err
 	}
 	all, err := Declarations(ctx, eng)
-	at := slices.IndexFunc(all, func(d Declaration) bool { return d.Field == wanted.Field && d.IsUnique == wanted.IsUnique })
+	at := slices.IndexFunc(all, func(d Declaration) bool { return d.Field == r.Field && d.IsUnique == r.IsUnique })
 	if err != nil || at < 0 {
 		return err
 	}
-	d := all[at]
 	// The triggers of a write in flight may have run before the declaration was stored.
 	if err := change.AwaitWriters(ctx, eng); err != nil {
 		return err
 	}
-	violation, err := d.fill(ctx, eng)
+	f := filling{Request: r, eng: eng, name: all[at].name}
+	violation, err := f.run(ctx, !all[at].IsReady)
 	if err != nil {
 		return err
 	}
-	name := query.Args(engine.Text, d.name)
 	if violation != nil {
-		withdrawal := engine.Statement{Name: "declare key", SQL: `DELETE FROM quorate_fields WHERE name=? AND ready=0`, Args: name}
-		return errors.Join(violation, withdraw(ctx, eng, command, withdrawal))
+		withdrawal := declaring(`DELETE FROM `+form.Set().List+` WHERE name=? AND ready=0`, engine.Text(f.name))
+		return errors.Join(violation, form.withdraw(ctx, eng, r.Command, withdrawal))
 	}
-	// A unique key also serves as the field's index.
-	const dropIndex = `DELETE FROM quorate_fields WHERE is_unique=0 AND (definition_id,field) IN (SELECT definition_id,field FROM quorate_fields WHERE name=? AND is_unique=1)`
-	_, err = write(ctx, eng,
-		engine.Statement{Name: "declare key", SQL: `UPDATE quorate_fields SET ready=1 WHERE name=?`, Args: name},
-		engine.Statement{Name: "declare key", SQL: dropIndex, Args: name})
-	if err != nil {
+	if _, err := write(ctx, eng, f.conclusion()...); err != nil {
 		return err
 	}
-	return purge(ctx, eng)
+	return form.purge(ctx, eng)
 }
 
-func (d Declaration) insertion() engine.Statement {
-	mark, isUnique := declared.IndexMark, int64(0)
-	if d.IsUnique {
-		mark, isUnique = declared.UniqueMark, 1
+// createTables creates those of both forms, since each uses a table of the other.
+func createTables(ctx context.Context, eng engine.Engine, c declared.Change) error {
+	for form := range Forms {
+		if err := form.Set().CreateTables(ctx, eng, c); err != nil {
+			return err
+		}
 	}
-	return engine.Statement{
-		Name: "declare key",
-		SQL:  `INSERT INTO quorate_fields(definition_id,field,is_unique,name,ready) VALUES(?,?,?,?,0) ON CONFLICT DO NOTHING`,
-		Args: []engine.Value{engine.Text(d.Field.Definition), engine.Text(d.Field.Name), engine.Int(isUnique), engine.Text(mark + randomName())},
+	return nil
+}
+
+func declaring(sql string, args ...engine.Value) engine.Statement {
+	return engine.Statement{Name: "declare key", SQL: sql, Args: args}
+}
+
+func (r Request) insertion() engine.Statement {
+	mark := declared.IndexMark
+	if r.IsUnique {
+		mark = declared.UniqueMark
 	}
+	args := []engine.Value{engine.Text(r.Field.Definition), engine.Text(r.Field.Name), asInt(r.IsUnique), engine.Text(mark + randomName()), engine.Int(0)}
+	if r.Field.Form() == Sorted {
+		args = append(args, engine.Text(r.Field.instructions()))
+	}
+	return declaring(`INSERT INTO `+r.Field.Form().Set().List+` VALUES(`+query.Marks(len(args))+`) ON CONFLICT DO NOTHING`, args...)
+}
+
+// instructions returns what the SQL of the field's form needs to compute a key. The field must be valid.
+func (f Field) instructions() string {
+	if f.Form() == Plain {
+		return f.Name
+	}
+	spec, _ := f.Spec()
+	return spec.steps()
+}
+
+func asInt(b bool) engine.Value {
+	if b {
+		return engine.Int(1)
+	}
+	return engine.Int(0)
 }
 
 // noteChange goes with each new declaration or key that the triggers have not written. The trigger of PostgreSQL explains why.
@@ -111,29 +203,34 @@ const randomLength = 12
 
 func randomName() string { return ids.Random()[:randomLength] }
 
-// changeOf returns a change that first renews the declarations whose triggers are missing. The change may bring those
-// back, and nothing would then show that the keys have missed writes.
-func changeOf(eng engine.Engine, command string, stmts ...engine.Statement) declared.Change {
-	renewal := engine.Statement{
-		Name: "declare key",
-		SQL: fmt.Sprintf(`UPDATE quorate_fields SET ready=0,name=substr(name,1,%d)||? WHERE NOT %s`,
-			len(declared.UniqueMark)+randomLength, declared.Keys.HasTriggers(eng.Traits().Dialect, "quorate_fields.definition_id")),
-		Args: query.Args(engine.Text, randomName()),
+// changeOf returns a change that first renews the declarations whose triggers are missing, and forgets the checks of those
+// whose triggers are outdated. The change may replace the triggers, and nothing would then show that the keys have missed writes.
+func (f Form) changeOf(eng engine.Engine, command string, stmts ...engine.Statement) declared.Change {
+	set, d := f.Set(), eng.Traits().Dialect
+	renewal := fmt.Sprintf(`UPDATE %s SET ready=0,name=substr(name,1,%d)||? WHERE NOT %s`,
+		set.List, len(declared.UniqueMark)+randomLength, set.HasTriggers(d, set.List+".definition_id"))
+	first := []engine.Statement{
+		declaring(renewal, engine.Text(randomName())),
+		declaring(`DELETE FROM quorate_keys_checked WHERE name` + query.In(d, `SELECT f.name FROM `+set.List+` f WHERE `+set.IsOutdated(d))),
 	}
-	return declared.Change{Command: command, Statements: append([]engine.Statement{renewal}, stmts...)}
+	return declared.Change{Command: command, Statements: append(first, stmts...)}
 }
 
 // IsUsed reports whether any record has a key in a declared field.
 func IsUsed(ctx context.Context, eng engine.Engine, f Field) (bool, error) {
-	sql := `SELECT 1 AS one FROM quorate_keys WHERE name=` + NameOf("?", "?") + ` LIMIT 1`
+	sql := `SELECT 1 AS one FROM ` + f.Form().Table() + ` WHERE name=` + f.Form().NameOf("?", "?") + ` LIMIT 1`
 	rows, err := read(ctx, eng, engine.Statement{SQL: sql, Args: query.Args(engine.Text, f.Definition, f.Name)})
 	return len(rows) > 0, err
 }
 
 // Drop removes the declarations of a field, and its keys. It also finishes an interrupted call.
 func Drop(ctx context.Context, eng engine.Engine, f Field) (wasDeclared bool, err error) {
-	exists, err := declared.Keys.Exists(ctx, eng)
+	form := f.Form()
+	exists, err := form.Set().Exists(ctx, eng)
 	if !exists {
+		return false, err
+	}
+	if err := createTables(ctx, eng, declared.Change{}); err != nil {
 		return false, err
 	}
 	all, err := Declarations(ctx, eng)
@@ -141,14 +238,17 @@ func Drop(ctx context.Context, eng engine.Engine, f Field) (wasDeclared bool, er
 		return false, err
 	}
 	wasDeclared = slices.ContainsFunc(all, func(d Declaration) bool { return d.Field == f })
-	const sql = `DELETE FROM quorate_fields WHERE definition_id=? AND field=?`
-	return wasDeclared, withdraw(ctx, eng, "", engine.Statement{Name: "declare key", SQL: sql, Args: query.Args(engine.Text, f.Definition, f.Name)})
+	withdrawal := declaring(`DELETE FROM `+form.Set().List+` WHERE definition_id=? AND field=?`, engine.Text(f.Definition), engine.Text(f.Name))
+	return wasDeclared, form.withdraw(ctx, eng, "", withdrawal)
 }
 
-func withdraw(ctx context.Context, eng engine.Engine, command string, withdrawal engine.Statement) error {
+func (f Form) withdraw(ctx context.Context, eng engine.Engine, command string, withdrawal engine.Statement) error {
 	// The keys go even if the triggers must stay for now.
-	return errors.Join(declared.Keys.Withdraw(ctx, eng, changeOf(eng, command, withdrawal)), purge(ctx, eng))
+	return errors.Join(f.Set().Withdraw(ctx, eng, f.changeOf(eng, command, withdrawal, forgetChecks)), f.purge(ctx, eng))
 }
+
+// forgetChecks deletes the checks of the declarations that are gone.
+var forgetChecks = declaring(`DELETE FROM quorate_keys_checked WHERE name NOT IN (SELECT name FROM quorate_fields UNION ALL SELECT name FROM quorate_sorted_fields)`)
 
 func read(ctx context.Context, eng engine.Engine, st engine.Statement) ([]query.Row, error) {
 	results, err := eng.Query(enginectx.ByIndex.Mark(ctx), engine.Linearizable, []engine.Statement{st})

@@ -2,6 +2,7 @@ package keys
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"strconv"
 
@@ -20,102 +21,136 @@ func (e *DuplicateError) Error() string {
 	return fmt.Sprintf("the records %q and %q have the same key", e.IDs[0], e.IDs[1])
 }
 
-// fill gives the definition's records their keys, a page at a time. It stops at a record that violates the declaration.
-// It also stops once the declaration is ready or gone.
-//
-// A write can move a record behind the cursor, but then the triggers give it its keys.
-func (d Declaration) fill(ctx context.Context, eng engine.Engine) (violation, err error) {
-	dialect := eng.Traits().Dialect
-	var list, id string // the last record that has its key
+// filling gives a definition's records their keys, a page at a time. A write can move a record behind the cursor, but then
+// the triggers give it its keys.
+type filling struct {
+	Request
+	eng  engine.Engine
+	name string // of the declaration
+
+	list, id string // the last record that has its keys
+	records  int
+	hasGaps  bool
+}
+
+// run stops at a record that violates the declaration. It also stops once the declaration is gone, or another process has
+// checked it. Unless it is new, a page is written only if it turns out to need that.
+func (f *filling) run(ctx context.Context, isNew bool) (violation, err error) {
+	sql := fillSQL{f.Field.Form(), f.eng.Traits().Dialect}
 	var pages pace
+	found := finding{lacksKeys: isNew}
 	for {
-		args := []engine.Value{engine.Text(d.name), engine.Text(d.Field.Name), engine.Text(list), query.Bound(id)}
-		if err := pages.writePage(ctx, eng, engine.Statement{Name: "fill keys", SQL: fillSQL(dialect), Args: args}, noteChange); err != nil {
-			return nil, err
+		if found.lacksKeys || found.hasStaleKeys {
+			if err := pages.writePage(ctx, f.eng, f.repairs(sql, found)...); err != nil {
+				return nil, err
+			}
 		}
-		rows, err := read(ctx, eng, engine.Statement{Name: "verify keys", SQL: verifySQL(dialect), Args: args})
+		rows, err := read(ctx, f.eng, engine.Statement{Name: "verify keys", SQL: sql.verify(), Args: f.args()})
 		if err != nil {
 			return nil, err
 		}
-		isComplete := true
-		for _, row := range rows {
-			if violation := d.violationBy(row.Text(1), row.Int(2), row.Text(3)); violation != nil {
-				return violation, nil
+		if found, violation = f.advance(rows); violation != nil {
+			wasOrphan, err := f.freeOrphan(ctx, violation)
+			if !wasOrphan {
+				return violation, err
 			}
-			// A record still lacks its key if the page has shifted since the write, or if the key's holder has gone.
-			isComplete = isComplete && row.Int(2) == 0
-			if isComplete {
-				list, id = row.Text(0), row.Text(1)
-			}
+			found.lacksKeys = true
 		}
-		if isComplete && len(rows) < pageSize {
+		if f.Progress != nil {
+			f.Progress(f.records)
+		}
+		if found == (finding{}) && len(rows) < pageSize {
 			return nil, nil
 		}
+		found.lacksKeys = found.lacksKeys || isNew
 	}
 }
 
-// violationBy returns why a record cannot get its key, or nil. holder is a record that has the same key.
-func (d Declaration) violationBy(id string, keySize int64, holder string) error {
+// finding is what is wrong with the stored keys of a page.
+type finding struct{ lacksKeys, hasStaleKeys bool }
+
+func (f *filling) repairs(sql fillSQL, found finding) (stmts []engine.Statement) {
+	if found.hasStaleKeys {
+		stmts = append(stmts, engine.Statement{Name: "fill keys", SQL: sql.deleteStale(), Args: f.args()})
+	}
+	return append(stmts, engine.Statement{Name: "fill keys", SQL: sql.insert(), Args: f.args()}, noteChange)
+}
+
+// advance moves the cursor to just before the first record whose keys are wrong. A record still lacks a key after its page
+// was written if the page has shifted since, or if the key's holder has gone.
+func (f *filling) advance(rows []query.Row) (found finding, violation error) {
+	for _, row := range rows {
+		list, id, verdict, holder := row.Text(0), row.Text(1), declared.Verdict(row.Int(2)), row.Text(3)
+		wanted, matching, stored := row.Int(4), row.Int(5), row.Int(6)
+		if violation := f.violationBy(id, verdict, holder); violation != nil {
+			return found, violation
+		}
+		f.hasGaps = f.hasGaps || verdict == declared.Shared
+		found.lacksKeys = found.lacksKeys || matching < wanted
+		found.hasStaleKeys = found.hasStaleKeys || matching < stored
+		if found == (finding{}) {
+			f.list, f.id = list, id
+			f.records++
+		}
+	}
+	return found, nil
+}
+
+// violationBy returns why a record cannot get its keys, or nil. holder is another record that has one of them.
+func (f *filling) violationBy(id string, verdict declared.Verdict, holder string) error {
 	switch {
-	case keySize > declared.MaxKeySize:
-		return &engine.InvalidError{Field: fmt.Sprintf("the key of the record %q", id), Reason: fmt.Sprintf("is longer than %d bytes", declared.MaxKeySize), TooLarge: true}
-	case d.IsUnique && holder != "":
+	case verdict > declared.Exclusive:
+		return invalidKey(fmt.Sprintf("the key of the record %q", id), verdict)
+	case holder != "":
 		return &DuplicateError{[2]string{holder, id}}
+	case verdict == declared.Shared && f.RefusesGaps:
+		const reason = "lacks the key's last field, so its next update would take the key of the zero value, which only one record can have; " +
+			"tag the field with omitzero, or give it a value in all records"
+		return &engine.InvalidError{Field: fmt.Sprintf("the record %q", id), Reason: reason}
 	}
 	return nil
 }
 
-// pageSQL selects the records after the cursor ?3,?4, for the unfinished declaration ?1.
-func pageSQL(d engine.Dialect) string {
-	id := query.InByteOrder(d, "x.id")
-	sql := `SELECT x.quorate_list AS list,` + id + ` AS id,x.data AS data FROM executions x` + query.NoSortOn(d) +
-		` WHERE x.definition_id=` + definitionOf(d) + ` AND (x.quorate_list,` + id + `)>(?3,substr(?4,2))`
-	if d == engine.SQLite {
-		sql += ` AND typeof(x.id)='text'` // A cursor cannot hold a blob, and no record with such an id can be loaded.
+// freeOrphan deletes the keys of a duplicate's holder if that record is gone, as after a deletion without triggers.
+func (f *filling) freeOrphan(ctx context.Context, violation error) (wasOrphan bool, _ error) {
+	duplicate, ok := errors.AsType[*DuplicateError](violation)
+	if !ok {
+		return false, nil
 	}
-	return sql + ` ORDER BY x.quorate_list,` + id + ` LIMIT ` + strconv.Itoa(pageSize)
+	sql := `DELETE FROM ` + f.Field.Form().Table() + ` WHERE execution_id=substr(?1,2) AND (SELECT 1 FROM executions e WHERE e.id=substr(?1,2)) IS NULL`
+	results, err := write(ctx, f.eng, engine.Statement{Name: "free keys", SQL: sql, Args: []engine.Value{query.Bound(duplicate.IDs[0])}})
+	return err == nil && results[0].RowsAffected > 0, err
 }
 
-func definitionOf(d engine.Dialect) string {
-	column := "definition_id"
-	if d == engine.PostgreSQL {
-		column += ` COLLATE "default"` // The column of executions then decides the collation, as its index needs.
+// conclusion returns the statements that put the declaration in force.
+func (f *filling) conclusion() []engine.Statement {
+	list, name := f.Field.Form().Set().List, engine.Text(f.name)
+	// A run that another process's check has cut short knows nothing of gaps, unless it has looked for a check without any.
+	onConflict := `DO NOTHING`
+	if f.RefusesGaps {
+		onConflict = `DO UPDATE SET has_gaps=0`
 	}
-	return `(SELECT ` + column + ` FROM quorate_fields WHERE name=?1 AND ready=0)`
+	return []engine.Statement{
+		declaring(`UPDATE `+list+` SET ready=1 WHERE name=?`, name),
+		declaring(`INSERT INTO quorate_keys_checked VALUES(?,?) ON CONFLICT(name) `+onConflict, name, asInt(f.hasGaps)),
+		// A unique key also serves as the field's index.
+		declaring(`DELETE FROM `+list+` WHERE is_unique=0 AND (definition_id,field) IN (SELECT definition_id,field FROM `+list+` WHERE name=? AND is_unique=1)`, name),
+		forgetChecks,
+	}
 }
 
-// fillSQL stores the keys that a page has in the field ?2, except those that violate the declaration.
-func fillSQL(d engine.Dialect) string {
-	page := pageSQL(d)
-	if d == engine.PostgreSQL {
-		page += ` FOR SHARE OF x` // A concurrent write would otherwise leave the key of the old state.
-	}
-	return `INSERT INTO quorate_keys(execution_id,name,value) SELECT id,?1,v FROM (SELECT id,` + declared.KeyIn(d, "data", "?2") + ` AS v FROM (` + page + `) e` + unmerged(d) + `) k` +
-		` WHERE ` + declared.SizeOf(d, "v") + `<=` + strconv.Itoa(declared.MaxKeySize) + ` ON CONFLICT DO NOTHING`
-}
-
-// verifySQL returns the records of a page. For one that lacks its key, it adds the key's size, and a record that has the key.
-func verifySQL(d engine.Dialect) string {
-	missing := `CASE WHEN (SELECT 1 FROM quorate_keys k WHERE k.execution_id=e.id AND k.name||''=?1) IS NULL THEN ` + declared.KeyIn(d, "data", "?2") + ` END`
-	return `SELECT list AS list,id AS id,` + declared.SizeOf(d, "v") + ` AS size,(SELECT min(k.execution_id) FROM quorate_keys k WHERE k.name=?1 AND k.value=m.v) AS holder` +
-		` FROM (SELECT list,id,` + missing + ` AS v FROM (` + pageSQL(d) + `) e` + unmerged(d) + `) m ORDER BY list,id`
-}
-
-// unmerged ends a subquery whose columns should be computed once, however often they are used.
-func unmerged(d engine.Dialect) string {
-	if d == engine.PostgreSQL {
-		return ` OFFSET 0`
-	}
-	return ` LIMIT -1 OFFSET 0`
+// args returns the parameters of [fillSQL].
+func (f *filling) args() []engine.Value {
+	return []engine.Value{engine.Text(f.name), engine.Text(f.Field.instructions()), engine.Text(f.list), query.Bound(f.id), asInt(f.RefusesGaps)}
 }
 
 // purge deletes the keys that belong to no declaration, a page at a time.
-func purge(ctx context.Context, eng engine.Engine) error {
+func (f Form) purge(ctx context.Context, eng engine.Engine) error {
 	d := eng.Traits().Dialect
-	table := `quorate_keys k` + query.NoSortOn(d)
-	next := `SELECT k.name AS name,(SELECT 1 FROM quorate_fields f WHERE f.name=k.name) AS declared FROM ` + table + ` WHERE k.name>? ORDER BY k.name LIMIT 1`
+	table := f.Table() + ` k` + query.NoSortOn(d)
+	next := `SELECT k.name AS name,(SELECT 1 FROM ` + f.Set().List + ` f WHERE f.name=k.name) AS declared FROM ` + table + ` WHERE k.name>? ORDER BY k.name LIMIT 1`
 	page := `SELECT k.execution_id FROM ` + table + ` WHERE k.name=?1 ORDER BY k.value,k.execution_id LIMIT ` + strconv.Itoa(pageSize)
-	deletion := `DELETE FROM quorate_keys WHERE name||''=?1 AND execution_id` + query.In(d, page)
+	deletion := `DELETE FROM ` + f.Table() + ` WHERE name||''=?1 AND execution_id` + query.In(d, page)
 	var pages pace
 	for after := ""; ; {
 		rows, err := read(ctx, eng, engine.Statement{Name: "next keys", SQL: next, Args: query.Args(engine.Text, after)})

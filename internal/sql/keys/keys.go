@@ -1,7 +1,12 @@
 // Package keys indexes the fields of records. Triggers keep the index, so it is right whoever writes a record. Their
-// SQL is in [declared.Keys].
+// SQL is in package declared.
 //
-// A row of quorate_fields declares a field, and quorate_keys has a row for each record with a key in that field. Those rows
+// A key has one of two forms. A plain key is the text of one string or integer at the top level of a record. A sorted key
+// encodes up to five fields of any kind, as a text that sorts like their values: see encode.go. Each form has its own
+// tables and triggers. A database with only plain keys therefore does not pay for compiling the others, and processes of
+// release 0.14, which know only plain keys, cannot damage a sorted one.
+//
+// A form's list has a row for each declaration, and its table a row for each key of a record. Those rows
 // have the shape of labels, and lists read them in the same way. They have their own table, because a unique index on
 // quorate_labels could not be built without reading all labels under a lock.
 //
@@ -10,8 +15,6 @@
 package keys
 
 import (
-	"encoding/json"
-	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -23,25 +26,93 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// LabelPrefix is followed by a field, in the label by which a list selects a key.
-const LabelPrefix = ".key:"
+// Form is how a key is stored.
+type Form uint8
 
-// Field is a member of the Context of a definition's executions.
-type Field struct{ Definition, Name string }
+const (
+	Plain Form = iota
+	Sorted
+	// Forms is their number.
+	Forms
+)
 
-// String returns the field as the command line names it.
+// Set returns the form's tables and triggers.
+func (f Form) Set() *declared.Set { return [...]*declared.Set{declared.Keys, declared.SortedKeys}[f] }
+
+// Table returns the name of the table that has the keys.
+func (f Form) Table() string { return [...]string{"quorate_keys", "quorate_sorted_keys"}[f] }
+
+// NameOf returns a subquery for the name of a field's keys. It is null until they are complete.
+func (f Form) NameOf(definition, field string) string {
+	return f.nameOf(definition, field, ` ORDER BY f.is_unique DESC LIMIT 1`)
+}
+
+// UniqueNameOf is like [Form.NameOf], but is null unless the field is unique.
+func (f Form) UniqueNameOf(definition, field string) string {
+	return f.nameOf(definition, field, ` AND f.is_unique=1`)
+}
+
+func (f Form) nameOf(definition, field, rest string) string {
+	return `(SELECT f.name FROM ` + f.Set().List + ` f WHERE f.definition_id=` + definition + ` AND f.field=` + field + ` AND f.ready=1` + rest + `)`
+}
+
+// HolderOf returns a subquery for the id of the record that has a key of a unique declaration.
+func (f Form) HolderOf(name, value string) string {
+	sql := `(SELECT k.execution_id FROM ` + f.Table() + ` k WHERE k.name=` + name + ` AND k.value=` + value
+	if f == Sorted {
+		sql += ` AND k.is_unique=1`
+	}
+	return sql + `)`
+}
+
+// Field is what a declaration indexes in the Context of a definition's executions.
+type Field struct {
+	Definition string
+	// Name is the JSON name of a plain key's member, or else the result of [Spec.String] with all kinds.
+	Name string
+}
+
+// Form returns the form of the field's keys.
+func (f Field) Form() Form {
+	if strings.Contains(f.Name, " ") {
+		return Sorted
+	}
+	return Plain
+}
+
+// String returns the field as the command line names it exactly.
 func (f Field) String() string { return f.Definition + ":" + f.Name }
+
+// Argument returns [Field.String] as one word for a shell.
+func (f Field) Argument() string {
+	if !strings.ContainsFunc(f.String(), func(r rune) bool { return r == '$' || r != ':' && endsName(r) }) {
+		return f.String()
+	}
+	return "'" + strings.ReplaceAll(f.String(), "'", `'\''`) + "'"
+}
+
+// Text returns the key as a program names it, which is without its kinds.
+func (f Field) Text() string {
+	spec, err := f.Spec()
+	if err != nil || f.Form() == Plain {
+		return f.Name
+	}
+	return spec.Text()
+}
 
 // Check refuses a field that SQL cannot name.
 func (f Field) Check() error {
 	if err := names.Check("definition", f.Definition, names.Longest); err != nil {
 		return err
 	}
+	if f.Form() == Sorted {
+		_, err := f.Spec()
+		return err
+	}
 	if strings.ContainsFunc(f.Name, endsName) {
 		return &engine.InvalidError{Field: "field", Reason: "may contain only letters, digits and the characters " + namePunctuation}
 	}
-	const maxName = 256
-	return names.Check("field", f.Name, maxName)
+	return names.Check("field", f.Name, maxText)
 }
 
 const namePunctuation = "_-.$@"
@@ -53,12 +124,16 @@ func endsName(r rune) bool {
 // UndeclaredError reports a lookup by a field whose keys are missing or incomplete. It matches [engine.ErrSchema].
 type UndeclaredError struct {
 	Field Field
-	// Call is what declares the field for that lookup.
-	Call string
+	// NeedsUnique tells that an index would not serve the lookup.
+	NeedsUnique bool
 }
 
 func (e *UndeclaredError) Error() string {
-	return fmt.Sprintf("%v: the records of %q cannot be found by the field %q until %s has succeeded for it", engine.ErrSchema, e.Field.Definition, e.Field.Name, e.Call)
+	call := "EnsureIndex"
+	if e.NeedsUnique {
+		call = "EnsureUnique"
+	}
+	return fmt.Sprintf("%v: the records of %q cannot be found by this key until %s(ctx, %q) has succeeded", engine.ErrSchema, e.Field.Definition, call, e.Field.Text())
 }
 
 func (e *UndeclaredError) Unwrap() error { return engine.ErrSchema }
@@ -71,7 +146,7 @@ type Key struct {
 
 // Check refuses a key that no record can have.
 func (k Key) Check() error {
-	if err := k.Field.Check(); err != nil {
+	if err := k.Field.Check(); err != nil || k.Field.Form() == Sorted { // The encoding has checked its values.
 		return err
 	}
 	// A key may look like a blob literal, because it is bound with query.Bound.
@@ -98,54 +173,4 @@ func (u *Unique) Of(definition string) []string {
 	found, _ := u.names.Load(definition)
 	known, _ := found.([]string)
 	return known
-}
-
-// Refusal returns the field for which the triggers have refused a write with the given message.
-func Refusal(err error, message string) (field string, ok bool) {
-	refused, ok := errors.AsType[*engine.StatementError](err)
-	if !ok {
-		return "", false
-	}
-	_, field, ok = strings.Cut(refused.Message, message)
-	if end := strings.IndexFunc(field, endsName); end >= 0 {
-		field = field[:end]
-	}
-	return field, ok
-}
-
-// HolderMayExpire reports whether the triggers have refused a key whose holder may have expired.
-func HolderMayExpire(err error) bool {
-	field, isTaken := Refusal(err, declared.KeyTaken)
-	_, isNoted := Refusal(err, declared.KeyTaken+field+declared.HolderMayExpire)
-	return isTaken && isNoted
-}
-
-// Context is store.Object.
-type Context interface {
-	Get(name string, into any) (bool, error)
-}
-
-// In returns the key that the triggers find in a field of an execution's Context, or "".
-func In[C Context](context C, field string) string {
-	var text string
-	if _, err := context.Get(field, &text); err == nil {
-		return text
-	}
-	var number json.RawMessage
-	_, _ = context.Get(field, &number) // Any JSON fits.
-	return string(number)
-}
-
-// NameOf returns a subquery for the name of a field's keys. It is null until they are complete.
-func NameOf(definition, field string) string {
-	return nameOf(definition, field, ` ORDER BY f.is_unique DESC LIMIT 1`)
-}
-
-// UniqueNameOf is like [NameOf], but is null unless the field is unique.
-func UniqueNameOf(definition, field string) string {
-	return nameOf(definition, field, ` AND f.is_unique=1`)
-}
-
-func nameOf(definition, field, rest string) string {
-	return `(SELECT f.name FROM quorate_fields f WHERE f.definition_id=` + definition + ` AND f.field=` + field + ` AND f.ready=1` + rest + `)`
 }

@@ -3,6 +3,7 @@ package plan
 import (
 	"strings"
 
+	"github.com/quorate/quorate/internal/sql/keys"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -28,7 +29,7 @@ type Joint struct {
 	Reads []*Write
 	// AbsentKeys and ReleasesKeys are explained in joint_keys.go.
 	AbsentKeys   []AbsentKey
-	ReleasesKeys bool
+	ReleasesKeys [keys.Forms]bool
 	// Receipt identifies the joint in its next request. It is zero if the engine cannot lose a response.
 	Receipt Receipt
 }

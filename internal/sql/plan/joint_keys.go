@@ -16,7 +16,7 @@ import (
 // A failed check aborts the transaction, and the batch is split as after any refusal.
 //
 // The triggers check each row as it is written, so they may refuse a joint whose records pass a key on among themselves.
-// Such a joint is resent with ReleasesKeys. If it then loses, it aborts the transaction: see application.go.
+// Such a joint is resent with ReleasesKeys for the form of the refused key. If it then loses, it aborts the transaction: see application.go.
 
 // AbsentKey is a key of a unique field that no record may have.
 type AbsentKey struct {
@@ -29,46 +29,69 @@ const absentKeyName = "absent key"
 
 const absentKeyRows = `WITH w(id,definition,field,value) AS (VALUES {(?,?,?,?)})`
 
-var (
-	checkAbsentKeys = [...]*Text{
-		engine.SQLite: NewText(absentKeyName, absentKeyRows+` INSERT INTO quorate_lost(id) SELECT NULL FROM w`+
-			` WHERE `+keyHolder+` IS NOT NULL`),
-		// The cast fails on purpose. The unique index would put the key into the server's log.
-		engine.PostgreSQL: NewText(absentKeyName, absentKeyRows+`,p AS (INSERT INTO quorate_keys(execution_id,name,value)`+
-			` SELECT w.id,`+nameOfKey+`,substr(w.value,2) FROM w ON CONFLICT DO NOTHING RETURNING 1)`+
-			` SELECT ('quorate repeats a transaction, because a key has been taken: '||count(*))::int FROM p HAVING count(*)<(SELECT count(*) FROM w)`),
+// keyTexts are the texts for the keys of one form, in one dialect.
+type keyTexts struct {
+	checkAbsent, drop *Text
+	// freeOrphans deletes a key whose record was deleted while PostgreSQL's triggers were off. A placeholder could not take it.
+	freeOrphans *Text
+}
+
+var textsOfKeys = [keys.Forms][2]keyTexts{newKeyTexts(keys.Plain, ""), newKeyTexts(keys.Sorted, ",1")}
+
+// newKeyTexts takes the columns that follow the value in the form's row for a unique key.
+func newKeyTexts(form keys.Form, furtherColumns string) [2]keyTexts {
+	table := form.Table()
+	return [...]keyTexts{
+		engine.SQLite: {
+			checkAbsent: NewText(absentKeyName, absentKeyRows+` INSERT INTO quorate_lost(id) SELECT NULL FROM w`+
+				` WHERE `+keyHolder(form)+` IS NOT NULL`),
+			drop: NewText("release keys", `DELETE FROM `+table+` WHERE execution_id IN ({?})`),
+		},
+		engine.PostgreSQL: {
+			// The cast fails on purpose. The unique index would put the key into the server's log.
+			checkAbsent: NewText(absentKeyName, absentKeyRows+`,p AS (INSERT INTO `+table+
+				` SELECT w.id,`+nameOfKey(form)+`,substr(w.value,2)`+furtherColumns+` FROM w ON CONFLICT DO NOTHING RETURNING 1)`+
+				` SELECT ('quorate repeats a transaction, because a key has been taken: '||count(*))::int FROM p HAVING count(*)<(SELECT count(*) FROM w)`),
+			drop: NewText("release keys", `WITH w(id) AS (VALUES {(?)}) DELETE FROM `+table+` WHERE execution_id=ANY(ARRAY(SELECT id FROM w))`),
+			freeOrphans: NewText("free keys", absentKeyRows+` DELETE FROM `+table+` WHERE execution_id=ANY(ARRAY(SELECT h.id FROM (SELECT `+keyHolder(form)+
+				` AS id FROM w OFFSET 0) h WHERE (SELECT 1 FROM executions e WHERE e.id COLLATE "C"=h.id) IS NULL))`),
+		},
 	}
-	dropKeys = [...]*Text{
-		engine.SQLite:     NewText("release keys", `DELETE FROM quorate_keys WHERE execution_id IN ({?})`),
-		engine.PostgreSQL: NewText("release keys", `WITH w(id) AS (VALUES {(?)}) DELETE FROM quorate_keys WHERE execution_id=ANY(ARRAY(SELECT id FROM w))`),
-	}
-)
+}
 
 // emitAbsentKeys emits the check of the joints' absent keys, in the order in which all batches lock them.
 func (p *Plan) emitAbsentKeys(isAfterSwaps bool) {
-	var all []keys.Key
+	var byForm [keys.Forms][]keys.Key
 	for _, j := range p.joints {
 		for _, absent := range j.AbsentKeys {
-			if !isAfterSwaps || !absent.IsTaken {
-				all = append(all, absent.Key)
+			if form := absent.Field.Form(); !isAfterSwaps || !absent.IsTaken {
+				byForm[form] = append(byForm[form], absent.Key)
 			}
 		}
 	}
-	if len(all) == 0 {
-		return
+	for form, all := range byForm {
+		if len(all) > 0 {
+			p.emitAbsentKeysOf(textsOfKeys[form][p.traits.Dialect], all, isAfterSwaps)
+		}
 	}
+}
+
+func (p *Plan) emitAbsentKeysOf(texts keyTexts, all []keys.Key, isAfterSwaps bool) {
 	slices.SortFunc(all, func(a, b keys.Key) int {
 		return cmp.Or(cmp.Compare(a.Field.String(), b.Field.String()), cmp.Compare(a.Value, b.Value))
 	})
-	d := p.traits.Dialect
-	checks, placeholders := Rows{Text: checkAbsentKeys[d]}, Rows{Text: dropKeys[d]}
+	checks, placeholders := Rows{Text: texts.checkAbsent}, Rows{Text: texts.drop}
 	for i, k := range slices.Compact(all) {
 		id := engine.Text(p.joints[0].Commits[0].Token + "k" + strconv.Itoa(i))
 		checks.addRow(nil, id, engine.Text(k.Field.Definition), engine.Text(k.Field.Name), query.Bound(k.Value))
 		placeholders.addRow(nil, id)
 	}
+	if texts.freeOrphans != nil && !isAfterSwaps {
+		orphans := Rows{Text: texts.freeOrphans, Args: checks.Args}
+		p.Statements = orphans.Emit(p.Statements, p.traits)
+	}
 	p.Statements = checks.Emit(p.Statements, p.traits)
-	if d == engine.PostgreSQL {
+	if p.traits.Dialect == engine.PostgreSQL {
 		p.Statements = placeholders.Emit(p.Statements, p.traits)
 	}
 }
@@ -84,15 +107,19 @@ func (p *Plan) RefusedAtAbsentKey(err error) bool {
 
 // emitKeyReleases deletes the keys of the joints that ask for that. The triggers store them again with the swaps.
 func (p *Plan) emitKeyReleases() {
-	releases := Rows{Text: dropKeys[p.traits.Dialect]}
-	for _, j := range p.joints {
-		if j.ReleasesKeys {
-			for _, w := range j.Commits {
-				releases.addRow(nil, engine.Text(w.ID))
+	for form := range keys.Forms {
+		releases := Rows{Text: textsOfKeys[form][p.traits.Dialect].drop}
+		for _, j := range p.joints {
+			if j.ReleasesKeys[form] {
+				for _, w := range j.Commits {
+					releases.addRow(nil, engine.Text(w.ID))
+				}
 			}
 		}
+		p.Statements = releases.Emit(p.Statements, p.traits)
 	}
-	p.Statements = releases.Emit(p.Statements, p.traits)
 }
 
-func (c *Commit) releasesKeys() bool { return c.Joint != nil && c.Joint.ReleasesKeys }
+func (c *Commit) releasesKeys() bool {
+	return c.Joint != nil && slices.Contains(c.Joint.ReleasesKeys[:], true)
+}

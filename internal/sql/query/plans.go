@@ -45,3 +45,11 @@ func Rare(d engine.Dialect, condition string) string {
 	}
 	return condition
 }
+
+// Unmerged ends a subquery whose columns should be computed once, however often they are used.
+func Unmerged(d engine.Dialect) string {
+	if d == engine.PostgreSQL {
+		return ` OFFSET 0`
+	}
+	return ` LIMIT -1 OFFSET 0`
+}

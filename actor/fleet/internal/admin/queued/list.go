@@ -11,6 +11,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/internal/base/names"
+	"github.com/quorate/quorate/internal/sql/keys"
 	"github.com/quorate/quorate/store"
 )
 
@@ -21,10 +22,17 @@ func check(q store.ListQuery) error {
 	switch {
 	case q.Error != "":
 		return &store.InvalidError{Field: "Error", Reason: "cannot select queued executions: look for their parked or retrying events"}
+	case q.Reverse || slices.ContainsFunc(q.Labels, isSortedKey):
+		return &store.InvalidError{Field: "Status", Reason: "cannot select queued executions in reverse, or by a sorted key"}
 	case q.Limit < 0:
 		return &store.InvalidError{Field: "Limit", Reason: "is less than 1"}
 	}
 	return nil
+}
+
+func isSortedKey(l store.Label) bool {
+	name, isKey := strings.CutPrefix(l.Name, keys.LabelPrefix)
+	return isKey && keys.Field{Name: name}.Form() == keys.Sorted
 }
 
 // ofStored returns q without the status queued, which the store does not know. If q names all other statuses, the

@@ -29,7 +29,7 @@ var (
 	sharedTables = []string{"executions", "outbox", "processed_events", "timers", "spawns", "trace"}
 	// localTables describe one database or one transaction, and are not copied. Without the tables of watches, the
 	// positions of the source count as lost. The keys are built again: see keys.go.
-	localTables = slices.Concat(declared.Watch.Component.Tables(), declared.Keys.Component.Tables(),
+	localTables = slices.Concat(declared.Watch.Component.Tables(), declared.Keys.Component.Tables(), declared.SortedKeys.Component.Tables(),
 		[]string{"quorate_schema", "quorate_migrations", "quorate_lost", "quorate_forwarded", journalTable})
 )
 

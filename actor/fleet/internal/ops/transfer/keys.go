@@ -4,17 +4,12 @@ import (
 	"context"
 	"fmt"
 
-	"github.com/quorate/quorate/internal/sql/declared"
 	"github.com/quorate/quorate/internal/sql/keys"
 )
 
 // rebuildKeys declares the keys that are in force in the source. The target computes them from the copied records.
 func (c *copier) rebuildKeys(ctx context.Context) error {
-	exists, err := declared.Keys.Exists(ctx, c.from)
-	var all []keys.Declaration
-	if exists {
-		all, err = keys.Declarations(ctx, c.from)
-	}
+	all, err := keys.Declarations(ctx, c.from)
 	if err != nil {
 		return fmt.Errorf("source: %w", err)
 	}
@@ -22,7 +17,7 @@ func (c *copier) rebuildKeys(ctx context.Context) error {
 		if !d.IsReady {
 			continue
 		}
-		if err := keys.Declare(ctx, c.to.Engine, d.Field, d.IsUnique, ""); err != nil {
+		if err := keys.Declare(ctx, c.to.Engine, keys.Request{Field: d.Field, IsUnique: d.IsUnique}); err != nil {
 			return fmt.Errorf("target: declare the key %v: %w", d.Field, err)
 		}
 	}

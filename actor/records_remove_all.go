@@ -1,0 +1,126 @@
+package actor
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"slices"
+
+	"github.com/quorate/quorate/internal/sql/keys"
+	"github.com/quorate/quorate/store"
+)
+
+// RemoveAll removes each record that q selects at the moment of its removal, as [Records.Remove] does, and returns how many
+// it has removed. It works in pages, so it is not atomic. After an error, call it again to remove the rest. It may miss a
+// record that is created or changed while it runs.
+//
+// RemoveAll fails with [store.ErrInvalid] if q has no filter, and so selects all records. The same holds if q has a Limit or
+// a Cursor.
+func (r *Records[T]) RemoveAll(ctx context.Context, q store.ListQuery) (int, error) {
+	return r.set.removeAll(ctx, q)
+}
+
+const removalPage = 1000
+
+// removal is one call of RemoveAll.
+type removal struct {
+	set        *recordSet
+	query      store.ListQuery
+	selections []*keys.Selection
+	removed    int
+}
+
+// errRelist ends the removal of a record that has changed, if only the database can tell whether the query still selects it.
+var errRelist = errors.New("the record has changed since it was listed")
+
+func (rs *recordSet) removeAll(ctx context.Context, q store.ListQuery) (int, error) {
+	r, err := rs.newRemoval(q)
+	if err != nil {
+		return 0, err
+	}
+	for {
+		page, err := rs.s.List(ctx, r.query).Await(ctx)
+		if err == nil {
+			err = r.removePage(ctx, page.Items)
+		}
+		switch {
+		case errors.Is(err, errRelist): // The same cursor now gives what is left of the page.
+		case err != nil || page.Next == "":
+			return r.removed, err
+		default:
+			r.query.Cursor = page.Next
+		}
+	}
+}
+
+func (rs *recordSet) newRemoval(q store.ListQuery) (*removal, error) {
+	q, err := rs.narrow(snapshotOf(q))
+	if err != nil {
+		return nil, err
+	}
+	selections, err := keys.SelectAll(rs.definition, q.Labels, q.From, q.Before)
+	if err != nil {
+		return nil, err
+	}
+	r := &removal{set: rs, query: q, selections: selections}
+	hasFilter := q.IDPrefix != "" || q.Status != nil || r.needsDatabase() || slices.ContainsFunc(selections, (*keys.Selection).IsNarrowed)
+	switch {
+	case q.Limit != 0 || q.Cursor != "":
+		return nil, &store.InvalidError{Field: "query", Reason: "has a Limit or a Cursor, but RemoveAll removes all records that match; clear them, or remove the records of a page one by one"}
+	case !hasFilter:
+		return nil, &store.InvalidError{Field: "query", Reason: "has no filter, and would remove all records"}
+	}
+	r.query.Limit = removalPage
+	return r, nil
+}
+
+// needsDatabase reports whether the query has a filter that stillMatches cannot judge.
+func (r *removal) needsDatabase() bool {
+	q := r.query
+	hasLabel := slices.Contains(r.selections, nil) || q.ParentID != "" || q.Error != ""
+	return hasLabel || q.RootsOnly || hasTimeFilter(q)
+}
+
+// removePage waits for all its removals, and prefers any other error to errRelist.
+func (r *removal) removePage(ctx context.Context, items []store.Summary) error {
+	removals := make([]*DoneFuture, len(items))
+	isRemoved := make([]bool, len(items)) // by the latest run of each function
+	isStale := make([]bool, len(items))
+	for i, item := range items {
+		remove := func(tx *Tx) (err error) {
+			err = r.removeIfSelected(tx, item)
+			isRemoved[i], isStale[i] = err == nil, errors.Is(err, errRelist)
+			if isStale[i] || errors.Is(err, store.ErrNotFound) {
+				return store.ErrSkip // An error would reach the store's log and its failure callback.
+			}
+			return err
+		}
+		removals[i] = withoutResult(r.set.s.submitUpdate(ctx, "remove", remove, []string{item.ID}, nil))
+	}
+	var failure, relist error
+	for i, removal := range removals {
+		switch _, err := removal.Await(ctx); {
+		case err != nil:
+			failure = cmp.Or(failure, err)
+		case isRemoved[i]:
+			r.removed++
+		case isStale[i]:
+			relist = errRelist
+		}
+	}
+	return cmp.Or(failure, relist)
+}
+
+// removeIfSelected returns [store.ErrNotFound] if the record is gone, or no longer matches.
+func (r *removal) removeIfSelected(tx *Tx, listed store.Summary) error {
+	e, err := r.set.loadIn(tx, listed.ID)
+	switch {
+	case err != nil:
+		return err
+	case !stillMatches(e, &r.query, r.selections):
+		return store.ErrNotFound
+	case e.Version != listed.Version && r.needsDatabase():
+		return errRelist
+	}
+	return r.set.removeIn(tx, listed.ID)
+}

@@ -1,0 +1,202 @@
+package keys
+
+import (
+	"encoding/json"
+	"errors"
+	"fmt"
+	"reflect"
+	"slices"
+	"strings"
+	"time"
+	"unicode/utf8"
+
+	"github.com/quorate/quorate/internal/json/jsontype"
+	"github.com/quorate/quorate/internal/json/strictjson"
+	"github.com/quorate/quorate/internal/sql/declared"
+	"github.com/quorate/quorate/store/engine"
+)
+
+// LabelPrefix is followed by a [Field.Name], in the label by which a list selects a key. The label's value is a plain key,
+// or the prefixes of a sorted one.
+const LabelPrefix = ".key:"
+
+// Label is store.Label.
+type Label = struct{ Name, Value string }
+
+// InvalidLabel returns a label without a field, which fails its query with the error of a lookup.
+func InvalidLabel(err error) Label {
+	invalid, _ := errors.AsType[*engine.InvalidError](err)
+	text, _ := json.Marshal(invalid) // It has only texts and a bool.
+	return Label{LabelPrefix, string(text)}
+}
+
+// prefixes is the value of a sorted key's label.
+type prefixes struct {
+	// Given is the number of fields that have a value.
+	Given int `json:"given"`
+	// Prefixes are the encodings of those values. There are several if a value has two stored forms.
+	Prefixes    []string `json:"prefixes"`
+	IsUnordered bool     `json:"unordered,omitempty"`
+}
+
+// Selection is the keys that a label selects.
+type Selection struct {
+	Field Field
+	// Value is the key if it is plain, and Ranges has the sorted ones. The ranges do not overlap.
+	Value  string
+	Ranges []Range
+	// IsBackward tells that the order of the records is the opposite of the index's.
+	IsBackward bool
+
+	spec Spec
+	prefixes
+}
+
+// Range is the sorted keys from From to just below Before, all of which begin with Prefix. An empty Before is no bound.
+type Range struct{ Prefix, From, Before string }
+
+// selectBy returns what a label with [LabelPrefix] selects among a definition's records.
+func selectBy(definition string, label Label) (Selection, error) {
+	s := Selection{Field: Field{definition, strings.TrimPrefix(label.Name, LabelPrefix)}}
+	if s.Field.Name == "" {
+		invalid := &engine.InvalidError{Field: "Labels", Reason: "has a key without a name"}
+		_ = json.Unmarshal([]byte(label.Value), invalid) // The label is invalid in any case.
+		return s, invalid
+	}
+	if s.Field.Form() == Plain {
+		s.Value = label.Value
+		return s, Key{s.Field, s.Value}.Check()
+	}
+	if err := s.Field.Check(); err != nil {
+		return s, err
+	}
+	s.spec, _ = s.Field.Spec()
+	err := json.Unmarshal([]byte(label.Value), &s.prefixes)
+	if err != nil || s.Given < 0 || s.Given > len(s.spec) || len(s.Prefixes) == 0 || len(s.Prefixes) > 1<<maxParts {
+		return s, &engine.InvalidError{Field: "Labels", Reason: "has a key that Where has not returned"}
+	}
+	for _, prefix := range s.Prefixes {
+		s.Ranges = append(s.Ranges, Range{prefix, prefix, endOf(prefix)})
+	}
+	s.IsBackward = Orders(&s) && s.spec.isBackward()
+	return s, s.checkOpenFields()
+}
+
+func (s *Selection) checkOpenFields() error {
+	for i := s.Given; i < len(s.spec); i++ {
+		switch p := s.spec[i]; {
+		case p.IsSlice:
+			return refuseKey(s.Field.Text(), fmt.Sprintf("needs a value for the slice %q", p.Name))
+		case p.Kind == Text && s.spec.opposesIndex(i):
+			return refuseKey(s.Field.Text(), fmt.Sprintf("cannot sort two texts in opposite directions, so it needs a value for %q", p.Name))
+		}
+	}
+	return nil
+}
+
+// endOf returns the first text after all keys that begin with some whole fields. Those end with a digit or the byte 1.
+func endOf(prefix string) string {
+	if prefix == "" {
+		return ""
+	}
+	last := len(prefix) - 1
+	return prefix[:last] + string(rune(prefix[last]+1))
+}
+
+// IsNarrowed reports whether the selection leaves out any record.
+func (s *Selection) IsNarrowed() bool { return s.Field.Form() == Plain || s.Ranges[0] != Range{} }
+
+// bound narrows the selection by its first field without a value. The least value is included, and the other bound is not.
+func (s *Selection) bound(name string, value any, isLeast bool) error {
+	b, isSet := Freeze(value).(frozen)
+	if !isSet {
+		return nil
+	}
+	if !Orders(s) {
+		return &engine.InvalidError{Field: name, Reason: `needs a key with a field that Where has given no value, as in Where("placed asc")`}
+	}
+	p := s.spec[s.Given]
+	if s.IsUnordered {
+		return &engine.InvalidError{Field: name, Reason: fmt.Sprintf("cannot bound the field %q, whose text need not sort like its value", p.Name)}
+	}
+	if b.kind != p.Kind || len(b.json) > 8*declared.MaxKeySize {
+		return &engine.InvalidError{Field: name, Reason: fmt.Sprintf("is not a valid %s, as the field %q needs", p.Kind, p.Name)}
+	}
+	encoded, _ := s.spec.encode(s.Given, b.json)
+	isInverted := s.spec.opposesIndex(s.Given)
+	if isInverted {
+		encoded = endOf(encoded)
+	}
+	for i := range s.Ranges {
+		if r := &s.Ranges[i]; isLeast == isInverted {
+			r.Before = r.Prefix + encoded
+		} else {
+			r.From = r.Prefix + encoded
+		}
+	}
+	return nil
+}
+
+// frozen is a bound that no longer depends on the caller's memory. It has no kind if the value cannot be a bound.
+type frozen struct {
+	kind Kind
+	json string
+}
+
+// Freeze returns a bound in a form that is immutable, and that prints differently for each value. nil stays nil.
+func Freeze(bound any) any {
+	if _, isFrozen := bound.(frozen); isFrozen {
+		return bound
+	}
+	v := indirect(reflect.ValueOf(bound))
+	if !v.IsValid() {
+		return nil
+	}
+	kind, isOrdered := kindOf(jsontype.Of(v.Type()))
+	if t, isTime := reflect.TypeAssert[time.Time](v); isTime {
+		v = reflect.ValueOf(t.UTC()) // JSON would drop the seconds of a zone's offset.
+	}
+	text, err := strictjson.Marshal(v.Interface())
+	if err != nil || !isOrdered || kind == Text && (strings.Contains(v.String(), "\x00") || !utf8.ValidString(v.String())) {
+		return frozen{}
+	}
+	return frozen{kind, text}
+}
+
+// Matches reports whether a record's context has one of the selected keys. So does one whose keys cannot be computed,
+// because its reader should learn that it is invalid.
+func (s *Selection) Matches(context string) bool {
+	values, fits := s.Field.In(context)
+	return !fits || slices.ContainsFunc(values, s.has)
+}
+
+func (s *Selection) has(value string) bool {
+	if s.Field.Form() == Plain {
+		return value == s.Value
+	}
+	return slices.ContainsFunc(s.Ranges, func(r Range) bool { return r.From <= value && (r.Before == "" || value < r.Before) })
+}
+
+// SelectAll returns what each of a query's labels selects, which is nil unless the label is a key. The first ordered key
+// takes the bounds.
+func SelectAll[L ~struct{ Name, Value string }](definition string, labels []L, from, before any) ([]*Selection, error) {
+	selections := make([]*Selection, len(labels))
+	for i, label := range labels {
+		if !strings.HasPrefix(Label(label).Name, LabelPrefix) {
+			continue
+		}
+		s, err := selectBy(definition, Label(label))
+		if err != nil {
+			return nil, err
+		}
+		selections[i] = &s
+	}
+	ordered := new(Selection)
+	if at := slices.IndexFunc(selections, Orders); at >= 0 {
+		ordered = selections[at]
+	}
+	return selections, errors.Join(ordered.bound("From", from, true /* isLeast */), ordered.bound("Before", before, false /* isLeast */))
+}
+
+// Orders reports whether s, which may be nil, has fields without a value, by which its records are ordered.
+func Orders(s *Selection) bool { return s != nil && s.Given < len(s.spec) }

@@ -1,0 +1,290 @@
+package keys
+
+import (
+	"encoding/json"
+	"fmt"
+	"math/big"
+	"reflect"
+	"slices"
+	"strings"
+	"sync"
+	"time"
+	"unicode/utf8"
+
+	"github.com/quorate/quorate/internal/json/jsontext"
+	"github.com/quorate/quorate/internal/json/jsontype"
+	"github.com/quorate/quorate/internal/json/strictjson"
+	"github.com/quorate/quorate/store/engine"
+)
+
+// Typed is a key of the records of one Go type.
+type Typed struct {
+	// Name is the [Field.Name].
+	Name string
+
+	root   *jsontype.Type
+	spec   Spec
+	fields []typedField
+}
+
+// typedField is one field of a key, as the type declares it.
+type typedField struct {
+	path      []*jsontype.Field
+	value     *jsontype.Type // of the field or its elements, without pointers
+	isOrdered bool
+	// isOptional tells that a pointer lies between the record and the value. A slice's own path does not count.
+	isOptional bool
+	// omitsZero tells that the type stores no member for the zero value.
+	omitsZero bool
+	zero      string // the JSON of the zero value
+}
+
+type typeAndText struct {
+	of   reflect.Type
+	text string
+}
+
+var typedKeys sync.Map // from a typeAndText to a *Typed
+
+// Bind finds the fields of a key in a type.
+func Bind(t reflect.Type, text string) (*Typed, error) {
+	if known, ok := typedKeys.Load(typeAndText{t, text}); ok {
+		return known.(*Typed), nil
+	}
+	spec, err := Parse(text)
+	if err != nil {
+		return nil, err
+	}
+	k := &Typed{root: jsontype.Of(t), spec: slices.Clone(spec), fields: make([]typedField, len(spec))}
+	for i := range spec {
+		if reason := k.bindField(i); reason != "" {
+			return nil, refuseKey(text, fmt.Sprintf("has the field %q, which %s", unescape(spec[i].Name), reason))
+		}
+	}
+	if err := k.spec.check(); err != nil {
+		return nil, err
+	}
+	k.Name = k.spec.String()
+	if f := k.fields[0]; spec.MayBePlain() && len(f.path) == 1 && !k.spec[0].IsSlice && f.isTextOrInteger(k.spec[0].Kind) {
+		k.Name = spec[0].Name
+	}
+	typedKeys.Store(typeAndText{t, text}, k)
+	return k, nil
+}
+
+func (f typedField) isTextOrInteger(kind Kind) bool {
+	zero := reflect.Zero(f.value.Type)
+	return kind == Text || zero.CanInt() || zero.CanUint()
+}
+
+// bindField completes the field i and its part. It returns why the type cannot have that field in a key, or "".
+func (k *Typed) bindField(i int) (reason string) {
+	p, f := &k.spec[i], &k.fields[i]
+	if whole := unescape(p.Name); exactMember(k.root, whole) != nil {
+		p.Name = Escape(whole)
+	}
+	t := k.root
+	for _, name := range p.Path() {
+		field := exactMember(t, name)
+		if field == nil {
+			return "is not a JSON name in " + t.Deref().String()
+		}
+		f.path, t = append(f.path, field), field.Type
+		f.isOptional = f.isOptional || t.Kind() == reflect.Pointer
+	}
+	last := f.path[len(f.path)-1]
+	kind, _ := kindOf(t.Deref())
+	isSlice := kind == "" && t.Deref().Kind() == reflect.Slice
+	if isSlice {
+		t = t.Deref().Item
+		f.isOptional = t.Kind() == reflect.Pointer
+	}
+	f.value = t.Deref()
+	kind, f.isOrdered = kindOf(f.value)
+	if f.isQuoted() {
+		kind, f.isOrdered = Text, false
+	}
+	given := *p
+	p.Kind, p.IsSlice = kind, isSlice
+	f.zero = k.jsonOf(f, reflect.Zero(f.value.Type))
+	isOmittedAsEmpty := last.OmitEmpty && f.value.Kind() != reflect.Struct && f.value.Kind() != reflect.Array
+	f.omitsZero = !isSlice && t.Kind() != reflect.Pointer && (last.OmitZero || isOmittedAsEmpty)
+	switch {
+	case kind == "" || strings.ContainsAny(f.zero[:1], "{["):
+		return "is not a string, number, bool, time.Time or type with MarshalText, nor a slice of those"
+	case given.Kind != "" && given != *p:
+		return "is of the kind " + p.kindText()
+	case p.Direction == Descending && !f.isOrdered:
+		return "cannot have a direction, because its text need not sort like its value"
+	}
+	return ""
+}
+
+func exactMember(t *jsontype.Type, name string) *jsontype.Field {
+	if field := t.Deref().Member(name); field != nil && field.Name == name {
+		return field
+	}
+	return nil
+}
+
+// isQuoted reports whether the option "string" puts the field's JSON into a string.
+func (f *typedField) isQuoted() bool {
+	last := f.path[len(f.path)-1]
+	return last.Quoted && last.Type.Deref() == f.value && !f.value.Is(ownJSON|jsontype.Time)
+}
+
+const ownJSON = jsontype.Marshaler | jsontype.PointerMarshaler
+
+// kindOf returns the kind of a type's values, or "". isOrdered is false if their text need not sort as they do.
+func kindOf(t *jsontype.Type) (kind Kind, isOrdered bool) {
+	zero := reflect.Zero(t.Type)
+	switch {
+	case t.Is(jsontype.Time):
+		return Time, true
+	case t.Is(ownJSON), t.Kind() == reflect.Slice && t.Item.Kind() == reflect.Uint8 && !t.Item.Is(ownJSON):
+		return Text, false
+	case t.Type == reflect.TypeFor[json.Number](), zero.CanInt(), zero.CanUint(), zero.CanFloat():
+		return Number, true
+	case t.Kind() == reflect.String:
+		return Text, true
+	case t.Kind() == reflect.Bool:
+		return Bool, true
+	}
+	return "", false
+}
+
+// jsonOf returns how the type stores a value of a field, or null if it cannot.
+func (k *Typed) jsonOf(f *typedField, v reflect.Value) (text string) {
+	defer func() {
+		if recover() != nil { // A JSON method may refuse the zero value in that way.
+			text = null
+		}
+	}()
+	if t, isTime := reflect.TypeAssert[time.Time](v); isTime {
+		v = reflect.ValueOf(t.UTC()) // JSON would drop the seconds of a zone's offset.
+	}
+	text, err := strictjson.MarshalWithin(k.root.Written(), jsontype.Addressable(v).Addr().Interface())
+	switch {
+	case err != nil:
+		return null
+	case f.isQuoted():
+		return quote(text)
+	}
+	return text
+}
+
+func quote(text string) string { return string(jsontext.AppendQuoted(nil, text)) }
+
+// formsOfAll returns the [Lookup.Values] for some values of the first fields.
+func (k *Typed) formsOfAll(values []any) ([][]string, error) {
+	if len(values) > len(k.fields) {
+		return nil, k.spec.tooManyValues()
+	}
+	all := make([][]string, len(values))
+	for i, value := range values {
+		if all[i] = k.formsOf(i, value); all[i] == nil {
+			reason := fmt.Sprintf("is a %T that is not a valid %v", value, k.fields[i].value)
+			return nil, &engine.InvalidError{Field: fmt.Sprintf("the value for %q", unescape(k.spec[i].Name)), Reason: reason}
+		}
+	}
+	return all, nil
+}
+
+// formsOf returns nil if the value does not suit the field i.
+func (k *Typed) formsOf(i int, value any) []string {
+	f := &k.fields[i]
+	given := indirect(reflect.ValueOf(value))
+	if !given.IsValid() {
+		if !f.isOptional {
+			return nil
+		}
+		return append([]string{null}, k.otherZeros(i, f.zero)...)
+	}
+	v := k.convert(f, given)
+	if !v.IsValid() {
+		return nil
+	}
+	text := k.jsonOf(f, v)
+	switch {
+	case text == f.zero && (f.omitsZero || text == null):
+		return append([]string{null}, k.otherZeros(i, text)...)
+	case text == f.zero:
+		return append([]string{text}, k.otherZeros(i, null)...)
+	case text == null:
+		return nil
+	}
+	return []string{text}
+}
+
+// otherZeros returns the given form of the zero value, if a missing member and the zero value have different keys in the
+// field i. That is so for a type that writes its zero value as a text of its own.
+func (k *Typed) otherZeros(i int, form string) []string {
+	if k.spec[i].Kind != Text || isEmpty(k.fields[i].zero) {
+		return nil
+	}
+	return []string{form}
+}
+
+// indirect follows pointers. The result is invalid for nil.
+func indirect(v reflect.Value) reflect.Value {
+	for v.Kind() == reflect.Pointer {
+		v = v.Elem()
+	}
+	return v
+}
+
+// convert returns a value in the type of a field. The result is invalid if that would lose something.
+func (k *Typed) convert(f *typedField, v reflect.Value) reflect.Value {
+	to := f.value.Type
+	switch {
+	case v.Kind() == reflect.String && !utf8.ValidString(v.String()):
+		return reflect.Value{}
+	case v.Type() == to:
+		return v
+	case v.Kind() == reflect.String && (to.Kind() != reflect.String || f.value.Is(ownJSON)):
+		return k.parse(f, v.String())
+	case !v.CanConvert(to):
+		return reflect.Value{}
+	}
+	converted := v.Convert(to)
+	if number := exactNumber(v); number != nil {
+		if same := exactNumber(converted); same == nil || same.Cmp(number) != 0 {
+			return reflect.Value{}
+		}
+	} else if v.Kind() != to.Kind() {
+		return reflect.Value{}
+	}
+	return converted
+}
+
+// parse takes a string for the text of a time or of a type with its own JSON, or for the decimal text of an integer.
+func (k *Typed) parse(f *typedField, text string) reflect.Value {
+	kind, isOrdered := kindOf(f.value)
+	var candidates []string
+	if kind == Time || !isOrdered {
+		candidates = append(candidates, quote(text))
+	}
+	if _, isInteger := new(big.Int).SetString(text[:min(len(text), maxText)], 10); isInteger && f.isTextOrInteger(kind) {
+		candidates = append(candidates, text)
+	}
+	for _, candidate := range candidates {
+		into := reflect.New(f.value.Type)
+		if json.Valid([]byte(candidate)) && strictjson.UnmarshalWithin(k.root, candidate, into.Interface()) == nil {
+			return into.Elem()
+		}
+	}
+	return reflect.Value{}
+}
+
+// exactNumber returns nil unless v is a finite number.
+func exactNumber(v reflect.Value) *big.Rat {
+	switch {
+	case v.CanInt():
+		return new(big.Rat).SetInt64(v.Int())
+	case v.CanUint():
+		return new(big.Rat).SetUint64(v.Uint())
+	case v.CanFloat():
+		return new(big.Rat).SetFloat64(v.Float())
+	}
+	return nil
+}

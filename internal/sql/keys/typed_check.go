@@ -1,0 +1,94 @@
+package keys
+
+import (
+	"fmt"
+	"reflect"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/quorate/quorate/internal/json/jsontype"
+	"github.com/quorate/quorate/internal/json/strictjson"
+)
+
+// CheckStored returns an error if the triggers would not find in a stored record what the type's fields hold.
+func (k *Typed) CheckStored() error {
+	for i, f := range k.fields {
+		name := unescape(k.spec[i].Name)
+		if twin := k.twinOf(f); twin != "" {
+			const reason = "has the field %q, and a stored member cannot be told from one of the field %q, whose name differs only in case; give one of them another JSON name"
+			return refuseKey(k.spec.Text(), fmt.Sprintf(reason, name, twin))
+		}
+		if !k.isWritten(i) {
+			return refuseKey(k.spec.Text(), fmt.Sprintf("has the field %q, which the JSON methods of %v do not write under that name, as a %s", name, k.root, k.spec[i].kindText()))
+		}
+	}
+	return nil
+}
+
+// twinOf returns the name of a field that differs only in case from one on the path of f, or "".
+func (k *Typed) twinOf(f typedField) string {
+	parent := k.root
+	for _, field := range f.path {
+		members := parent.Deref().Members
+		if at := slices.IndexFunc(members, func(m jsontype.Field) bool { return m.Name != field.Name && strings.EqualFold(m.Name, field.Name) }); at >= 0 {
+			return members[at].Name
+		}
+		parent = field.Type
+	}
+	return ""
+}
+
+// isWritten encodes a record that has only the field i, and looks for it in the JSON. A method that refuses that record
+// shows nothing, and is trusted.
+func (k *Typed) isWritten(i int) (isWritten bool) {
+	defer func() { isWritten = recover() != nil || isWritten }()
+	record := reflect.New(k.root.Type)
+	v := record.Elem()
+	for _, field := range k.fields[i].path {
+		v = field.Allocate(allocate(v))
+	}
+	v = allocate(v)
+	if k.spec[i].IsSlice {
+		v.Set(reflect.MakeSlice(v.Type(), 1, 1))
+		v = allocate(v.Index(0))
+	}
+	setSample(v)
+	text, err := strictjson.Marshal(record.Interface())
+	isLeftOut := v.IsZero() && k.fields[i].omitsZero
+	if err != nil || isLeftOut || k.jsonOf(&k.fields[i], v) == null {
+		return true
+	}
+	values := k.spec[i].valuesIn(text)
+	_, fits := k.spec.extend([]string{""}, i, values)
+	isPlain := Field{Name: k.Name}.Form() == Plain
+	return len(values) == 1 && values[0] != null && (fits || isPlain)
+}
+
+// allocate fills and follows pointers.
+func allocate(v reflect.Value) reflect.Value {
+	for v.Kind() == reflect.Pointer {
+		v.Set(reflect.New(v.Type().Elem()))
+		v = v.Elem()
+	}
+	return v
+}
+
+// setSample gives v another value than zero, if its type allows.
+func setSample(v reflect.Value) {
+	for _, sample := range []any{"1", 1, true, time.Unix(1, 0).UTC()} {
+		if s := reflect.ValueOf(sample); s.CanConvert(v.Type()) {
+			v.Set(s.Convert(v.Type()))
+			return
+		}
+	}
+}
+
+// FillsGaps reports whether the type gives the key's last field a value in any record that it stores. A record without
+// that member then takes the key of the zero value with its next update.
+func (k *Typed) FillsGaps() bool {
+	last := len(k.fields) - 1
+	f := k.fields[last]
+	isOmitted := f.omitsZero || f.isOptional || slices.ContainsFunc(f.path[:len(f.path)-1], func(outer *jsontype.Field) bool { return outer.OmitZero })
+	return !isOmitted && !k.spec[last].IsSlice && !isEmpty(f.zero)
+}

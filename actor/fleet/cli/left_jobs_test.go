@@ -31,7 +31,7 @@ func TestAFilterOfExecutionsLeadsToTheJobsThatItLeavesOut(t *testing.T) {
 			s.cli(verb+" -definition mail", "nothing was changed", open+" -definition mail\n")
 		}
 		s.cli("delete -state parked -definition mail", "nothing was changed", "quorate jobs -state parked -definition mail\n")
-		s.cli("delete -contains full", "no such execution", "Add -delete", "-state scheduled,queued,retrying,parked -contains full\n")
+		s.cli("delete -contains full", "nothing was changed", "Add -delete", "-state scheduled,queued,retrying,parked -contains full\n")
 		s.cli("delete -status queued,done", "Deleted: 1 execution", "waits in another state: 1 execution")
 		s.cli("jobs", `retrying +mail +retrying`, `parked +mail +parked`, `parked +mail +done`, `!done +mail`)
 	})
@@ -44,7 +44,7 @@ func TestOnlyALineWithAllFiltersIsOfferedForAChange(t *testing.T) {
 		s.cli("delete -definition mail -status queued", "no such execution", "!quorate jobs")
 		time.Sleep(time.Minute)
 		s.cli("cancel -prefix fresh/ -idle 1s -roots", "nothing was changed", "has no -roots or -idle", "-prefix fresh/\n", "!-cancel")
-		s.cli("cancel -error mailbox_4_is_full", "no such execution", "has no -error", "!-cancel", "!17")
+		s.cli("cancel -error mailbox_4_is_full", "nothing was changed", "has no -error", "!-cancel", "!17")
 		s.cli("cancel -prefix fresh/ -since 1h", "Add -cancel", "-prefix fresh/ -since 1h\n")
 		s.cli("suspend -definition mail", "quorate pause mail", "!-cancel")
 		s.browse("?view=executions&when=idle+1s", "cannot filter by idle time", "wider list")
@@ -56,14 +56,14 @@ func TestOnlyALineWithAllFiltersIsOfferedForAChange(t *testing.T) {
 func TestAChangeFailsIfItLeavesJobsThatItWasMeantFor(t *testing.T) {
 	testkit.Slow(t)
 	for commands, want := range map[string]int{
-		"cancel -prefix pk/ -contains full":                   0, // only for executions with that error
+		"cancel -prefix pk/ -contains full":                   exitUsage,
 		"cancel -state scheduled":                             exitUsage,
-		"delete -prefix pk/":                                  0,
+		"delete -prefix pk/":                                  exitUsage,
 		"cancel -prefix acme/":                                exitFailed,
 		"jobs -prefix acme/ -cancel; cancel -prefix acme/":    0,
 		"jobs -definition slow -cancel; cancel -prefix slow/": 0,
 		"cancel -state parked":                                0, // only for runs
-		"delete -definition mail":                             0, // only for what has finished
+		"delete -definition mail":                             exitFailed,
 		"delete -prefix pk/ -status done,failed,cancelled":    0,
 		"mend -status running":                                0,
 	} {

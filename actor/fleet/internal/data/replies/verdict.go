@@ -51,7 +51,7 @@ func (v Verdict) To(e *store.Event) store.Reply {
 	return r
 }
 
-// shapeKey follows the value of a reply that a struct has written. Release 0.13 ignores it.
+// shapeKey follows the value of a reply that a struct has written.
 const shapeKey = "shape"
 
 // SetShape adds the shape of its value to the data of a reply.

@@ -120,13 +120,6 @@ func withoutCancelled(ctx context.Context, f *fleet.Fleet, jobs []joblist.Row, i
 	}), err
 }
 
-// NeverTookJobs reports whether a change by q left waiting jobs alone in release 0.13 too, so that a script does not expect
-// it to change them.
-func (q Executions) NeverTookJobs(a fleet.Action) bool {
-	isByErrorOrLabel := q.Error != "" || q.contains != "" || len(q.Labels) > 0
-	return q.named == nil && q.state == "" && (isByErrorOrLabel || a == fleet.ActionDelete)
-}
-
 // IsOnlyRuns reports whether [Executions.OnlyRuns] has narrowed q.
 func (q Executions) IsOnlyRuns() bool { return q.withOthers != nil }
 

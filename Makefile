@@ -2,6 +2,9 @@ GO ?= go
 STATICCHECK_VERSION = v0.8.2
 GOVULNCHECK_VERSION = v1.11.0
 
+# Tests start real rqlite nodes only if RQLITED is set. These targets also use an rqlited on PATH.
+export RQLITED := $(or $(RQLITED),$(shell command -v rqlited))
+
 # The race detector leaves out SQLite's own code, which is translated from C: instrumenting it takes
 # most of the time. The driver around it is still watched.
 PLAIN_SQLITE = -gcflags=github.com/ncruces/go-sqlite3-wasm/...=-race=false
@@ -72,7 +75,7 @@ cluster: ## Start three rqlite nodes, and print their URL
 # The race detector needs a C compiler. RQLITED adds real clusters, and QUORATE_POSTGRES_URL a server.
 .PHONY: test
 test: ## Test every module, with the race detector
-	@if [ -z "$$RQLITED" ] && ! command -v rqlited >/dev/null 2>&1; then \
+	@if [ -z "$$RQLITED" ]; then \
 		echo "note: no rqlited on PATH or in RQLITED, so tests on real clusters are skipped; set RQLITED=/path/to/rqlited to run them"; fi
 	@if [ -z "$$QUORATE_POSTGRES_URL" ]; then \
 		echo "note: QUORATE_POSTGRES_URL is not set, so tests on PostgreSQL are skipped; make test-postgres starts a server for them"; fi

@@ -68,7 +68,7 @@ var chainEngines = map[string]func(t testing.TB) engine.Source{
 	"postgres":   func(t testing.TB) engine.Source { return postgres.Server(postgrestest.Schema(t)) },
 	"rqlitetest": func(t testing.TB) engine.Source { return client.Cluster(rqlitetest.Start(t).URLs()) },
 	"rqlited": func(t testing.TB) engine.Source {
-		c, err := rqlited.Start(t.Context(), rqlited.Options{Binary: rqlited.Require(t)})
+		c, err := rqlited.Start(t.Context(), rqlited.Options{Binary: testkit.Rqlited(t)})
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -227,7 +227,7 @@ func useStore(t *testing.T, s *store.Store, id string, limit time.Duration, pass
 // what it says, for a few seeds.
 func TestChangedAnswersOfARealServer(t *testing.T) {
 	const password = "p@ss/w%rd"
-	cluster, err := rqlited.Start(t.Context(), rqlited.Options{Binary: rqlited.Require(t), Nodes: 1})
+	cluster, err := rqlited.Start(t.Context(), rqlited.Options{Binary: testkit.Rqlited(t), Nodes: 1})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -270,7 +270,7 @@ var pauses = flag.Int("pauses", 2, "how often TestRealPausesCauseNoStaleRead pau
 
 func TestRealPausesCauseNoStaleRead(t *testing.T) {
 	ctx := t.Context()
-	c, err := rqlited.Start(ctx, delay.BetweenNodes(60*time.Millisecond, rqlited.Options{Binary: rqlited.Require(t)}))
+	c, err := rqlited.Start(ctx, delay.BetweenNodes(60*time.Millisecond, rqlited.Options{Binary: testkit.Rqlited(t)}))
 	if err != nil {
 		t.Fatal(err)
 	}

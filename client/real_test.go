@@ -15,13 +15,14 @@ import (
 
 	"github.com/quorate/quorate/client"
 	"github.com/quorate/quorate/client/rqlited"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store/engine"
 )
 
 // realCluster starts a real three-node cluster and opens an engine on it.
 func realCluster(t *testing.T, opts ...client.Option) (*rqlited.Cluster, *client.Engine) {
 	t.Helper()
-	bin := rqlited.Require(t)
+	bin := testkit.Rqlited(t)
 	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
 	defer cancel()
 	c, err := rqlited.Start(ctx, rqlited.Options{Binary: bin, Nodes: 3})
@@ -262,7 +263,7 @@ func TestRealClusterUnderFaults(t *testing.T) {
 
 // Wrong credentials, an untrusted certificate and mutual TLS with a real server.
 func TestRealClusterCredentials(t *testing.T) {
-	bin := rqlited.Require(t)
+	bin := testkit.Rqlited(t)
 	dir := t.TempDir()
 	auth := filepath.Join(dir, "auth.json")
 	if err := os.WriteFile(auth, []byte(`[{"username":"bob","password":"p@ss/w%rd#;","perms":["all"]}]`), 0o600); err != nil {

@@ -12,6 +12,7 @@ import (
 	"github.com/quorate/quorate/client"
 	"github.com/quorate/quorate/client/rqlited"
 	"github.com/quorate/quorate/client/rqlitetest"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 	"github.com/quorate/quorate/store/workspace"
@@ -27,7 +28,7 @@ func onOneNode(t *testing.T, foreignKeys bool, test func(t *testing.T, e *client
 		inBubble(t, func(t *testing.T, _ *rqlitetest.Cluster, e *client.Engine) { test(t, e) }, opts...)
 	})
 	t.Run("real", func(t *testing.T) {
-		c, err := rqlited.Start(within(t, time.Minute), rqlited.Options{Binary: rqlited.Require(t), Nodes: 1, ExtraArgs: flags})
+		c, err := rqlited.Start(within(t, time.Minute), rqlited.Options{Binary: testkit.Rqlited(t), Nodes: 1, ExtraArgs: flags})
 		succeeds(t, err)
 		t.Cleanup(func() { c.Close() })
 		e, err := client.Open(t.Context(), c.URLs())

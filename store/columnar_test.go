@@ -17,7 +17,7 @@ import (
 func TestJoinedRowsEqualOrdinaryOnes(t *testing.T) {
 	t.Run("simulated", func(t *testing.T) { compareJoinedRows(t, rqlitetest.Start(t).URLs()) })
 	t.Run("real", func(t *testing.T) {
-		c, err := rqlited.Start(t.Context(), rqlited.Options{Binary: rqlited.Require(t), Nodes: 1})
+		c, err := rqlited.Start(t.Context(), rqlited.Options{Binary: testkit.Rqlited(t), Nodes: 1})
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -16,6 +16,7 @@ import (
 	"github.com/quorate/quorate/client/rqlited"
 	"github.com/quorate/quorate/client/rqlitetest"
 	"github.com/quorate/quorate/internal/base/nature"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/internal/testing/wire"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
@@ -80,7 +81,7 @@ var shared struct {
 // realCluster returns the URLs of a real rqlite that is empty.
 func realCluster(t *testing.T) []string {
 	t.Helper()
-	binary := rqlited.Require(t)
+	binary := testkit.Rqlited(t)
 	shared.Do(func() {
 		shared.Cluster, shared.err = rqlited.Start(context.Background(), rqlited.Options{Binary: binary, Nodes: 3})
 	})

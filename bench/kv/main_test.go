@@ -14,7 +14,7 @@ import (
 
 	"github.com/quorate/quorate/bench/internal/database"
 	"github.com/quorate/quorate/bench/internal/trouble"
-	"github.com/quorate/quorate/client/rqlited"
+	"github.com/quorate/quorate/internal/testing/testkit"
 )
 
 func TestMain(m *testing.M) {
@@ -46,7 +46,7 @@ func TestEverySystemDoesItsLoads(t *testing.T) {
 	if os.Getenv(database.PostgresVariable) != "" {
 		loadsOf["pgx"] = shared + ",load-by,where"
 	}
-	if _, found := rqlited.Find(); found {
+	if testkit.HasRqlited() {
 		loadsOf["ideal"] = "update,cas,load,list"
 	}
 	for system, want := range loadsOf {

@@ -14,6 +14,7 @@ import (
 	"go.uber.org/goleak"
 
 	"github.com/quorate/quorate/client/rqlited"
+	"github.com/quorate/quorate/internal/testing/testkit"
 )
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
@@ -77,7 +78,7 @@ func TestStartFailsWhenTheBinaryEnds(t *testing.T) {
 }
 
 func TestClusterLifeCycle(t *testing.T) {
-	bin := rqlited.Require(t)
+	bin := testkit.Rqlited(t)
 	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
 	defer cancel()
 	c, err := rqlited.Start(ctx, rqlited.Options{Binary: bin, Nodes: 3})

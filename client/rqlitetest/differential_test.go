@@ -16,24 +16,13 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"github.com/quorate/quorate/internal/testing/testkit"
 )
 
 // The differential test sends the same requests to this package and to the real
 // server and wants the same answers. It needs an rqlited program. What the real
-// server answered is recorded, so that TestWire can compare without one.
-
-const enableDifferential = "set RQLITED to the path of an rqlited program, or have one on PATH, to compare with the real server; -update records its answers again"
-
-func findServer(t *testing.T) string {
-	if p := os.Getenv("RQLITED"); p != "" {
-		return p
-	}
-	p, err := exec.LookPath("rqlited")
-	if err != nil {
-		t.Skip(enableDifferential)
-	}
-	return p
-}
+// server answered is recorded, so that TestWire can compare without one. The flag -update records it again.
 
 // freeAddr returns a loopback address that was free a moment ago.
 func freeAddr(t *testing.T) string {
@@ -219,7 +208,7 @@ func TestWire(t *testing.T) {
 
 // TestDifferential compares the double with a real server.
 func TestDifferential(t *testing.T) {
-	program := findServer(t)
+	program := testkit.Rqlited(t)
 	real := startServers(t, program)
 	if version := versionOf(t, real[0]); !strings.HasPrefix(version, "10") {
 		// The script's empty queries would also make rqlite 8 run out of memory.

@@ -4,6 +4,8 @@ import (
 	"net/http"
 	"strings"
 	"testing"
+
+	"github.com/quorate/quorate/internal/testing/testkit"
 )
 
 // versionOf returns the version that a server reports, without the leading v.
@@ -63,7 +65,7 @@ func TestQuirksOfRqlite8(t *testing.T) {
 	cl := client(t, c)
 	t.Run("simulated", func(t *testing.T) { play(t, cl, c.URLs()) })
 	t.Run("real", func(t *testing.T) {
-		urls := startServers(t, findServer(t))
+		urls := startServers(t, testkit.Rqlited(t))
 		if version := versionOf(t, urls[0]); version != "8.43.4" {
 			t.Skipf("this is rqlite %s", version)
 		}

@@ -8,12 +8,11 @@ import (
 	"testing"
 	"time"
 
-	"github.com/quorate/quorate/client/rqlited"
 	"github.com/quorate/quorate/internal/testing/testkit"
 )
 
 func TestEnterReplacesTheLeader(t *testing.T) {
-	rqlited.Require(t)
+	testkit.Rqlited(t)
 	ctx, cancel := context.WithTimeout(t.Context(), 3*time.Minute)
 	defer cancel()
 	var out testkit.Buffer

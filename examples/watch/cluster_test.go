@@ -26,7 +26,7 @@ func TestThreeCachesSurviveAKilledLeaderAndARestore(t *testing.T) {
 	testkit.Slow(t)
 	ctx, cancel := context.WithTimeout(t.Context(), 2*time.Minute)
 	defer cancel()
-	cluster := must(rqlited.Start(ctx, rqlited.Options{Binary: rqlited.Require(t)}))
+	cluster := must(rqlited.Start(ctx, rqlited.Options{Binary: testkit.Rqlited(t)}))
 	defer cluster.Close()
 	var caches [3]atomic.Pointer[map[string]Flag]
 	var followers sync.WaitGroup

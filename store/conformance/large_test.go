@@ -24,7 +24,7 @@ func TestManyLargeLoadsOnARealCluster(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	cluster, err := rqlited.Start(ctx, rqlited.Options{Binary: rqlited.Require(t), Nodes: 3})
+	cluster, err := rqlited.Start(ctx, rqlited.Options{Binary: testkit.Rqlited(t), Nodes: 3})
 	check(err)
 	defer cluster.Close()
 	// The last load waits for 600 MB of others, which a busy machine does not move within the default limit.

@@ -8,6 +8,7 @@ import (
 
 	"github.com/quorate/quorate/client/rqlited"
 	"github.com/quorate/quorate/client/rqlitetest"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 	"github.com/quorate/quorate/store/postgres/postgrestest"
@@ -30,7 +31,7 @@ func TestStatementsAfterARestore(t *testing.T) {
 		"sqlite":     {1, func(t *testing.T) engine.Engine { return openSQLite(t, ":memory:") }},
 		"rqlitetest": {1, func(t *testing.T) engine.Engine { return openClient(t, rqlitetest.Start(t).URLs()) }},
 		"rqlited": {1, func(t *testing.T) engine.Engine {
-			cluster, err := rqlited.Start(t.Context(), rqlited.Options{Binary: rqlited.Require(t), Nodes: 3})
+			cluster, err := rqlited.Start(t.Context(), rqlited.Options{Binary: testkit.Rqlited(t), Nodes: 3})
 			if err != nil {
 				t.Fatal(err)
 			}

@@ -12,6 +12,7 @@ import (
 
 	"github.com/quorate/quorate/client/rqlited"
 	"github.com/quorate/quorate/internal/testing/delay"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store/engine"
 	"github.com/quorate/quorate/store/storetest"
 )
@@ -27,7 +28,7 @@ func TestRqlited(t *testing.T) {
 // rqlitedHarness starts a real cluster, or skips the test and says how to enable
 // it.
 func rqlitedHarness(tb testing.TB, nodes int) storetest.Harness {
-	bin := rqlited.Require(tb)
+	bin := testkit.Rqlited(tb)
 	ctx, cancel := context.WithTimeout(tb.Context(), 2*time.Minute)
 	defer cancel()
 	cluster, err := rqlited.Start(ctx, delay.BetweenNodes(*nodeRTT, rqlited.Options{Binary: bin, Nodes: nodes}))

@@ -116,7 +116,7 @@ func TestWorkspaceOnADisturbedCluster(t *testing.T) {
 
 // TestWorkspaceWhenLeadersAreKilled kills leaders of a real cluster.
 func TestWorkspaceWhenLeadersAreKilled(t *testing.T) {
-	bin := rqlited.Require(t)
+	bin := testkit.Rqlited(t)
 	ctx, cancel := context.WithTimeout(t.Context(), 2*time.Minute)
 	defer cancel()
 	cluster, err := rqlited.Start(ctx, delay.BetweenNodes(*nodeRTT, rqlited.Options{Binary: bin, Nodes: 3}))

@@ -12,6 +12,7 @@ import (
 	"github.com/quorate/quorate/client"
 	"github.com/quorate/quorate/client/rqlited"
 	"github.com/quorate/quorate/client/rqlitetest"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store/engine"
 	"github.com/quorate/quorate/store/sqlite"
 )
@@ -43,7 +44,7 @@ func onEveryEngine(b *testing.B, run func(b *testing.B, p *Provider)) {
 		return client.Open(b.Context(), rqlitetest.Start(b, rqlitetest.LogLimit(0)).URLs())
 	}))
 	b.Run("rqlited", with(func(b *testing.B) (engine.Engine, error) {
-		cluster, err := rqlited.Start(b.Context(), rqlited.Options{Binary: rqlited.Require(b), Nodes: 3})
+		cluster, err := rqlited.Start(b.Context(), rqlited.Options{Binary: testkit.Rqlited(b), Nodes: 3})
 		if err != nil {
 			return nil, err
 		}

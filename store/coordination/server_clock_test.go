@@ -57,7 +57,7 @@ func TestWrongClocksTakeNothingOnRqlite(t *testing.T) {
 	})
 	t.Run("real", func(t *testing.T) {
 		testkit.Slow(t)
-		c, err := rqlited.Start(t.Context(), rqlited.Options{Binary: rqlited.Require(t), Nodes: 1})
+		c, err := rqlited.Start(t.Context(), rqlited.Options{Binary: testkit.Rqlited(t), Nodes: 1})
 		if err != nil {
 			t.Fatal(err)
 		}

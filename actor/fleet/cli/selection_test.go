@@ -55,7 +55,7 @@ func operateEverywhere(t *testing.T, test func(operator)) {
 	t.Run("sqlite", func(t *testing.T) { test(sqliteOperator(t)) })
 	t.Run("rqlitetest", func(t *testing.T) { rqlite(t, rqlitetest.Start(t, rqlitetest.Nodes(2), rqlitetest.LogLimit(0)).URLs()) })
 	t.Run("rqlited", func(t *testing.T) {
-		c, err := rqlited.Start(t.Context(), rqlited.Options{Binary: rqlited.Require(t), Nodes: 1})
+		c, err := rqlited.Start(t.Context(), rqlited.Options{Binary: testkit.Rqlited(t), Nodes: 1})
 		if err != nil {
 			t.Fatal(err)
 		}

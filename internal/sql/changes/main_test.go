@@ -57,7 +57,7 @@ func newSimulated(t *testing.T) database {
 }
 
 func newRqlite(t *testing.T) database {
-	cluster, err := rqlited.Start(t.Context(), rqlited.Options{Binary: rqlited.Require(t), Nodes: 1})
+	cluster, err := rqlited.Start(t.Context(), rqlited.Options{Binary: testkit.Rqlited(t), Nodes: 1})
 	must(t, err)
 	t.Cleanup(func() { must(t, cluster.Close()) })
 	return database{source: rqliteAt(cluster.URLs())}

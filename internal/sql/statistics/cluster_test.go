@@ -31,7 +31,7 @@ func ask(url string, stmts ...string) string {
 // rqlite writes on a connection of its own, and each node has its own statistics.
 func TestEachNodeOfRqliteForgetsThem(t *testing.T) {
 	testkit.LongOnly(t)
-	cluster := must(rqlited.Start(t.Context(), rqlited.Options{Binary: rqlited.Require(t), Nodes: 3}))
+	cluster := must(rqlited.Start(t.Context(), rqlited.Options{Binary: testkit.Rqlited(t), Nodes: 3}))
 	defer func() { check(cluster.Close()) }()
 	eng := must(client.Cluster(cluster.URLs())(t.Context()))
 	defer func() { check(eng.Close()) }()

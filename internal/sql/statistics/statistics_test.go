@@ -56,7 +56,7 @@ func openSQLite(t *testing.T) engine.Engine {
 }
 
 func openRqlite(t *testing.T) engine.Engine {
-	cluster := must(rqlited.Start(t.Context(), rqlited.Options{Binary: rqlited.Require(t), Nodes: 1}))
+	cluster := must(rqlited.Start(t.Context(), rqlited.Options{Binary: testkit.Rqlited(t), Nodes: 1}))
 	t.Cleanup(func() { check(cluster.Close()) })
 	eng := must(client.Cluster(cluster.URLs())(t.Context()))
 	t.Cleanup(func() { check(eng.Close()) })

@@ -7,6 +7,7 @@ import (
 	"github.com/quorate/quorate/client"
 	"github.com/quorate/quorate/client/rqlited"
 	"github.com/quorate/quorate/client/rqlitetest"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store/engine"
 	"github.com/quorate/quorate/store/postgres"
 	"github.com/quorate/quorate/store/postgres/postgrestest"
@@ -36,7 +37,7 @@ func EachEngine(t *testing.T, test func(t *testing.T, name string)) {
 	}
 }
 
-// NewDatabase returns an empty database. For rqlite it is a real node if rqlited is installed,
+// NewDatabase returns an empty database. For rqlite it is a real node if RQLITED is set,
 // and the double otherwise. For PostgreSQL the test is skipped if there is no server.
 func NewDatabase(t testing.TB, name string) Database {
 	t.Helper()
@@ -48,7 +49,7 @@ func NewDatabase(t testing.TB, name string) Database {
 		db.Script(t, "DROP VIEW sqlite_master; DROP FUNCTION json_extract,typeof(text),typeof(double precision)")
 		return db
 	}
-	if _, found := rqlited.Find(); !found {
+	if !testkit.HasRqlited() {
 		if Recording() {
 			t.Fatal("recording needs a real rqlited")
 		}

@@ -9,6 +9,7 @@ import (
 
 	"github.com/quorate/quorate/client/rqlited"
 	"github.com/quorate/quorate/internal/sql/declared"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -20,7 +21,7 @@ import (
 //
 // The caller gives connect, since the tests of package client import this package.
 func RunOnRqlited(t *testing.T, connect func(urls []string) engine.Source, sizes []int, cli CLI) {
-	binary := rqlited.Require(t)
+	binary := testkit.Rqlited(t)
 	sent := &sampling{reads: make(samples), writes: make(samples)}
 	openStandIn := func(t testing.TB, r *record) engine.Engine {
 		sent.Transactor = openRqlite(t, r).(engine.Transactor)

@@ -94,7 +94,7 @@ func TestExecInCommits(t *testing.T) {
 		all(t, client.Cluster(c.URLs(), client.WithDialContext(c.DialContext)))
 	})
 	t.Run("rqlited", func(t *testing.T) {
-		c, err := rqlited.Start(t.Context(), rqlited.Options{Binary: rqlited.Require(t), Nodes: 1, ExtraArgs: []string{"-fk"}})
+		c, err := rqlited.Start(t.Context(), rqlited.Options{Binary: testkit.Rqlited(t), Nodes: 1, ExtraArgs: []string{"-fk"}})
 		must(t, err)
 		t.Cleanup(func() { must(t, c.Close()) })
 		all(t, client.Cluster(c.URLs()))

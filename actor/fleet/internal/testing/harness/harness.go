@@ -88,7 +88,7 @@ func (e Engines) cluster(t *testing.T) []string {
 	if e.Cluster != nil {
 		return e.Cluster(t)
 	}
-	c, err := rqlited.Start(t.Context(), rqlited.Options{Binary: rqlited.Require(t), Nodes: 1, ExtraArgs: []string{"-fk"}})
+	c, err := rqlited.Start(t.Context(), rqlited.Options{Binary: testkit.Rqlited(t), Nodes: 1, ExtraArgs: []string{"-fk"}})
 	Must(t, err)
 	t.Cleanup(func() { Must(t, c.Close()) })
 	return c.URLs()

@@ -46,7 +46,7 @@ func onRealRqlite(t *testing.T, nodes rqlited.Options, test engineTest) {
 // onRqlite8 runs a test on a simulated rqlite 8, and on real nodes of whichever release is installed.
 func onRqlite8(t *testing.T, test engineTest) {
 	t.Run("rqlitetest", func(t *testing.T) { onSimulatedRqlite(t, "v8.43.4", test) })
-	t.Run("rqlited", func(t *testing.T) { onRealRqlite(t, rqlited.Options{Binary: rqlited.Require(t)}, test) })
+	t.Run("rqlited", func(t *testing.T) { onRealRqlite(t, rqlited.Options{Binary: testkit.Rqlited(t)}, test) })
 }
 
 // onRqlite7 runs a test on servers that return no rows for RETURNING.

@@ -47,20 +47,28 @@ func (r Records) PhaseOf(ctx context.Context, x *store.Execution) (string, error
 	return record.Record, nil
 }
 
-// hasHandlers also counts those whose workers are stopped, since these get a request when they return.
+// hasHandlers reports whether handlers run under a definition. Stopped workers count, because they handle waiting
+// requests when they return.
 func (o Operator) hasHandlers(ctx context.Context, definition string) (bool, error) {
 	if rules := o.Rules(definition); rules != nil {
 		return !rules.Job && !rules.Workflow, nil
 	}
+
+	// This process lacks the definition. Workers record jobs and workflows, so any other definition with workers has handlers.
 	s := o.Store.Sync()
-	if hasRun, err := (tables.Locks{Store: s}).HasHadWorkers(ctx, definition); !hasRun || err != nil {
+	hasHadWorkers, err := tables.Locks{Store: s}.HasHadWorkers(ctx, definition)
+	if err != nil || !hasHadWorkers {
 		return false, err
 	}
-	if kind, err := cleanup.KindOf(ctx, s, definition); kind.IsJob || err != nil {
+	kind, err := cleanup.KindOf(ctx, s, definition)
+	if err != nil || kind.IsJob {
 		return false, err
 	}
 	isWorkflow, err := cleanup.IsWorkflow(ctx, s, definition)
-	return !isWorkflow, err
+	if err != nil {
+		return false, err
+	}
+	return !isWorkflow, nil
 }
 
 // RefuseRecord returns a refusal as why if x is a record, which may be nil. The second result is the error of a read.

@@ -37,24 +37,26 @@ func (ex *Executor) cancelSuccessors(s *effects.Step, job *store.InboxEntry) {
 		return
 	}
 	for _, send := range s.Commit.Sends {
-		replacedAt := record.SeqOf(&store.InboxEntry{Send: send}) // 0 without record.MarkReplacement
-		if isSuccessor(send) && replacedAt < slices.Max(requests) {
+		if isSuccessor(send) && sentAfter(send) < slices.Max(requests) {
 			s.SendUrgent(send.DefinitionID, send.ExecutionID, record.CancelKind)
 		}
 	}
 }
 
-// dropReplacedSuccessors removes the starts for a job's own subject that the job has since cancelled and replaced. A commit
-// stores only its first start for a subject, which must not be a cancelled one.
+// dropReplacedSuccessors keeps only those starts for the job's own subject that the job has enqueued since it last cancelled
+// itself. A commit stores only its first start for a subject, so a cancelled start would displace its replacement.
 func (ex *Executor) dropReplacedSuccessors(s *effects.Step) {
 	isForOwnSubject := func(send store.Send) bool { return send.ExecutionID == ex.id && record.HasClaim(&send.Event) }
-	var latest int64
+	var lastCancellation int64
 	for _, send := range s.Commit.Sends {
 		if isForOwnSubject(send) {
-			latest = max(latest, record.SeqOf(&store.InboxEntry{Send: send}))
+			lastCancellation = max(lastCancellation, sentAfter(send))
 		}
 	}
-	s.Commit.Sends = slices.DeleteFunc(s.Commit.Sends, func(send store.Send) bool {
-		return isForOwnSubject(send) && record.SeqOf(&store.InboxEntry{Send: send}) < latest
-	})
+	isReplaced := func(send store.Send) bool { return isForOwnSubject(send) && sentAfter(send) < lastCancellation }
+	s.Commit.Sends = slices.DeleteFunc(s.Commit.Sends, isReplaced)
 }
+
+// sentAfter returns the number of the event that a start follows: the request by which its sender has cancelled itself, or
+// else the sender's own start. It is 0 without [record.MarkReplacement] or [record.MarkSuccessor].
+func sentAfter(start store.Send) int64 { return record.SeqOf(&store.InboxEntry{Send: start}) }

@@ -13,21 +13,26 @@ import (
 // IsLeftBehind reports whether e was parked for an earlier execution of its id, or for none. x is what is stored under
 // that id, or nil. The strays of a failed run have a rule of their own: see [MissedByRun].
 func IsLeftBehind(x *store.Execution, e *store.InboxEntry) bool {
-	// A start is for the execution that it begins, and [IsObsolete] judges the fleet's own events.
 	if !IsParkedMessage(e) {
-		return false
+		return false // A start is for the execution that it begins, and [IsObsolete] judges the fleet's own events.
 	}
-	switch reason := record.ReasonIn(e.Error); {
-	case reason == record.Stray:
+	if IsParkedStray(e) {
 		return true
-	case x == nil, !record.IsReusable(x), record.IsHaltedBy(x, e):
-		return false
-	case x.Status.Finished():
-		return wasParkedBefore(e, x.FinishedAt)
-	case reason == record.FirstParked && !record.HasStarted(x): // It waits for the event that is to begin x.
-		return false
 	}
-	return wasParkedBefore(e, x.CreatedAt)
+	mayHaveSeveralExecutions := x != nil && record.IsReusable(x)
+	return mayHaveSeveralExecutions && isOfEarlierExecution(x, e)
+}
+
+// isOfEarlierExecution reports whether e was parked before the current execution of a reusable id began. If x has finished,
+// the current execution is the one that comes next.
+func isOfEarlierExecution(x *store.Execution, e *store.InboxEntry) bool {
+	if x.Status.Finished() {
+		return wasParkedBefore(e, x.FinishedAt)
+	}
+	// These two belong to x, although they may have been parked before x was stored.
+	haltsIt := record.IsHaltedBy(x, e)
+	waitsForItsFirstEvent := record.ReasonIn(e.Error) == record.FirstParked && !record.HasStarted(x)
+	return !haltsIt && !waitsForItsFirstEvent && wasParkedBefore(e, x.CreatedAt)
 }
 
 // IsParkedStray reports whether an event was parked with the decision [ParkStray].

@@ -25,6 +25,20 @@ type Commit struct {
 	// Execution is the new state, with its Version left as it was loaded. It is required.
 	Execution *Execution
 
+	// Labels are name-value pairs, such as a customer id, by which [ListQuery] can find the
+	// execution. A label remains until a later commit sets the same name, so most labels are set
+	// only when the execution is created.
+	Labels []Label
+
+	// Timers schedules and cancels timers. If several operations have the same path, the last one
+	// applies.
+	Timers []TimerOp
+
+	// Fires are timers from [Store.DueTimers] that this commit handles and removes. The commit
+	// fails with [ErrGone] unless each timer still exists with the same FireAt, so a timer that was
+	// rescheduled or cancelled in the meantime never fires.
+	Fires []Timer
+
 	// Emits are messages to append to the outbox, in order.
 	Emits []Emit
 
@@ -32,21 +46,11 @@ type Commit struct {
 	// execution has already recorded that id, the commit fails with [ErrGone].
 	ProcessedEvent string
 
-	// Fires are timers from [Store.DueTimers] that this commit handles and removes. The commit
-	// fails with [ErrGone] unless each timer still exists with the same FireAt, so a timer that was
-	// rescheduled or cancelled in the meantime never fires.
-	Fires []Timer
-
-	// Timers schedules and cancels timers. If several operations have the same path, the last one
-	// applies.
-	Timers []TimerOp
-
-	// Spawns are requests to create children, which are queued in order for [Store.PendingSpawns].
-	Spawns []Spawn
-
 	// Trace, if set, is an entry to append to the execution's trace: see [Store.ReadTrace].
 	Trace *Object
 
+	// The fields below serve a fleet, or a program that runs state machines or reads the inbox itself. Records need none of them.
+	//
 	// Takes are the sequence numbers of events from [Store.Inbox] that this commit handles and
 	// removes. The commit fails with a conflict if an event is missing or belongs to another
 	// execution. Prefer [Commit.Take], which also checks that the number still refers to the same
@@ -64,10 +68,8 @@ type Commit struct {
 	// Replies are the responses to handled events whose senders wait for a result: see [Reply].
 	Replies []Reply
 
-	// Labels are name-value pairs, such as a customer id, by which [ListQuery] can find the
-	// execution. A label remains until a later commit sets the same name, so most labels are set
-	// only when the execution is created.
-	Labels []Label
+	// Spawns are requests to create children, which are queued in order for [Store.PendingSpawns].
+	Spawns []Spawn
 
 	// Children stores this execution's records of its child executions, for [Store.Children] to
 	// read. Each replaces any existing record with the same [ChildRow.Position]. They count towards

@@ -10,8 +10,7 @@ import (
 // [NewExecution].
 //
 // Keep your own data in Context. The store itself uses ID and Version and, for lists, the fields
-// that also appear in [Summary]. The remaining fields are for programs that run state machines, and
-// most programs can ignore them.
+// that also appear in [Summary].
 //
 // A loaded Execution preserves its JSON: when it is encoded again, unchanged and unknown fields
 // keep their exact text. An absent optional field reads as its default, and stays absent until you
@@ -25,28 +24,32 @@ type Execution struct {
 	ID string
 	// DefinitionID names the kind of execution, such as "order". Lists filter by it.
 	DefinitionID string
-	// DefinitionFQN is the fully qualified name of the definition, or "". It belongs to the format of
-	// harel, whose tables Quorate shares (see docs/sharing.md). A fleet leaves it as it is.
-	DefinitionFQN string
-	// RootPath is the path of the state at which the execution starts, for programs that run state
-	// machines.
-	RootPath string
+	// Version is the version that was loaded, or 0 for a new execution. Each commit checks it
+	// against the stored version, and then increments the stored version.
+	Version int64
+	// Context holds the application's data. For a typed record, that is its value.
+	Context Object
+	// ExpiresAt is when the execution expires, by the database's clock. The zero time means never. From then on, the
+	// typed calls of package actor treat it as deleted. Other calls see it until an asynchronous store has deleted it,
+	// which one does if it uses typed records or has committed an expiry. A fleet parks the events for an execution that
+	// has an expiry. The time is stored to about a microsecond.
+	ExpiresAt time.Time
 	// Status is the execution's lifecycle state. NewExecution sets it to [StatusPending].
 	Status Status
+	// CreatedAt, UpdatedAt and FinishedAt belong to the application; the store never
+	// changes them. The zero time means null.
+	CreatedAt  time.Time
+	UpdatedAt  time.Time
+	FinishedAt time.Time
+
+	// The fields below serve a fleet, or a program that runs state machines. Records need none of them.
+	//
 	// Outcome describes how the execution ended. It may be empty.
 	Outcome string
 	// Error is the message of the error that made the execution fail, or "".
 	Error string
-	// ActivePath is the path of the current state within the definition, or "".
-	ActivePath string
-	// History and Context hold the application's data.
+	// History holds further data. A fleet keeps its own bookkeeping there.
 	History Object
-	Context Object
-	// ProcessedEvents is a counter for the application's use. The store never changes it.
-	ProcessedEvents int64
-	// Version is the version that was loaded, or 0 for a new execution. Each commit checks it
-	// against the stored version, and then increments the stored version.
-	Version int64
 	// Priority is a number from 0 to 4, by default 0. The store orders nothing by it. A fleet sets it,
 	// and favours executions with a higher priority when it assigns workers.
 	Priority int
@@ -54,26 +57,26 @@ type Execution struct {
 	// among that parent's children. Both may be empty.
 	ParentID string
 	ChildID  string
-	// Deferred holds events that the application's state machine has postponed. The store does not
-	// deliver them.
-	Deferred List
 	// Children maps each child's id to its [Child] record: see [Execution.Child] and
 	// [Execution.SetChild]. A fleet empties this field once there are many children, so use
 	// [ListQuery.ParentID] to list them.
 	Children Object
+	// RootPath is the path of the state at which the execution starts, for programs that run state
+	// machines.
+	RootPath string
+	// ActivePath is the path of the current state within the definition, or "".
+	ActivePath string
+	// Deferred holds events that the application's state machine has postponed. The store does not
+	// deliver them.
+	Deferred List
 	// InvokeSeq counts the invocations that the application's state machine has made, keyed by the
 	// state's path. The store never changes it.
 	InvokeSeq Object
-	// CreatedAt, UpdatedAt and FinishedAt belong to the application; the store never
-	// changes them. The zero time means null.
-	CreatedAt  time.Time
-	UpdatedAt  time.Time
-	FinishedAt time.Time
-	// ExpiresAt is when the execution expires, by the database's clock. The zero time means never. From then on, the
-	// typed calls of package actor treat it as deleted. Other calls see it until an asynchronous store has deleted it,
-	// which one does if it uses typed records or has committed an expiry. A fleet parks the events for an execution that
-	// has an expiry. The time is stored to about a microsecond.
-	ExpiresAt time.Time
+	// ProcessedEvents is a counter for the application's use. The store never changes it.
+	ProcessedEvents int64
+	// DefinitionFQN is the fully qualified name of the definition, or "". It belongs to the format of
+	// harel, whose tables Quorate shares (see docs/sharing.md). A fleet leaves it as it is.
+	DefinitionFQN string
 
 	origin *jsonDocument // what it was decoded from, or nil
 	base   base

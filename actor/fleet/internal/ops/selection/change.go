@@ -151,8 +151,21 @@ func ParseData(text string) (store.Object, error) {
 	if isOtherValue {
 		object, err = store.ParseObject(`{"` + inboxrow.Packed + `":` + strings.TrimSpace(text) + `}`)
 	}
-	if err != nil {
+	switch {
+	case err == nil:
+		return object, nil
+	case isBareText(text):
 		return object, fmt.Errorf(`the event's data is not JSON: %v; a text needs its double quotes, as in "ann"`, err)
 	}
-	return object, nil
+	return object, fmt.Errorf("the event's data is not JSON: %v", err)
+}
+
+// isBareText reports whether data is not even an attempt at JSON: it has no object, array or string, and does not
+// begin with another value that a comma or a comment follows.
+func isBareText(data string) bool {
+	value := data
+	if end := strings.IndexAny(data, ",/#"); end >= 0 {
+		value = data[:end]
+	}
+	return !strings.ContainsAny(data, `{["`) && !json.Valid([]byte(value))
 }

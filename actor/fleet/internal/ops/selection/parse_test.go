@@ -60,3 +60,16 @@ func FuzzFilters(f *testing.F) {
 		}
 	})
 }
+
+func TestOnlyABareTextGetsTheHintAboutQuotes(t *testing.T) {
+	for data, wantsHint := range map[string]bool{
+		`ann`: true, `'ann'`: true, `Hello, world`: true, `2026-01-31`: true, `/tmp/file`: true,
+		`{"a":1,}`: false, `[1,]`: false, `7,`: false, `"ann",`: false, `"ann`: false, `{"a":1`: false,
+		"// note\n{}": false, `{"a":1} // note`: false, `7 # note`: false,
+	} {
+		_, err := selection.ParseData(data)
+		if err == nil || strings.Contains(err.Error(), "double quotes") != wantsHint {
+			t.Errorf("%s: %v", data, err)
+		}
+	}
+}

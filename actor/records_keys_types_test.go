@@ -192,6 +192,11 @@ func (c keysCase) noQuerySeesAnExpiredRecord() {
 	}
 	for _, q := range queries {
 		q.Limit = 1
+		unaware := newStore(c, c.wire) // It has not read the database's clock.
+		first := await(c, RecordsOf[member](unaware, c.definition).List(ctx, q))
+		if mustClose(c, unaware); len(first.Items) != 1 || first.Next != "" {
+			c.Errorf("a new store has listed %v", first)
+		}
 		counts := []int{await(c, c.s.Count(ctx, q)).N, await(c, c.members.Count(ctx, q)).N, await(c, c.members.Count(ctx, store.ListQuery{})).N}
 		summaries, page := await(c, c.s.List(ctx, q)), await(c, c.members.List(ctx, q))
 		if fmt.Sprint(counts) != "[1 1 1]" || await(c, c.s.Count(ctx, q)).More || summaries.Next != "" || len(page.Items) != 1 || page.Items[0].ID != c.id("live") {

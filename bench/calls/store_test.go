@@ -118,6 +118,12 @@ func recordCalls(m *meter) {
 			})
 		}, id("taker", i)))
 	})
+	if err := set.EnsureIndex(ctx, "V desc"); err != nil {
+		m.Fatal(err)
+	}
+	m.row("actor.Records.List/sorted", func(i int) error { return await(set.List(ctx, set.Where("V desc", id("key", i)))) })
+	m.row("actor.Records.Count", func(i int) error { return await(set.Count(ctx, set.Where("V desc", id("key", i)))) })
+	m.row("actor.Records.RemoveAll", func(i int) error { return errOf(set.RemoveAll(ctx, set.Where("V desc", id("key", i)))) })
 }
 
 func storeCalls(m *meter) {

@@ -20,10 +20,14 @@ import (
 
 // buildWithBoth builds the program in a folder against the newest release, without its current.go, and against this tree.
 func buildWithBoth(t *testing.T, folder string) (newest, current string) {
-	tree := compat.Unpack(t, compat.Newest)
+	return buildWithRelease(t, compat.Newest, folder), compat.Build(t, ".", "./"+folder)
+}
+
+func buildWithRelease(t *testing.T, release, folder string) string {
+	tree := compat.Unpack(t, release)
 	check(t, os.CopyFS(filepath.Join(tree, folder), os.DirFS(folder)))
 	check(t, os.RemoveAll(filepath.Join(tree, folder, "current.go")))
-	return compat.Build(t, tree, "./"+folder), compat.Build(t, ".", "./"+folder)
+	return compat.Build(t, tree, "./"+folder)
 }
 
 // process is a running wayback.

@@ -49,17 +49,45 @@ func (w *world) playKeys() {
 	must(users.List(w.ctx, labelled).Await(w.ctx))
 	must(users.List(w.ctx, store.ListQuery{IDPrefix: "user/", Limit: 10}).Await(w.ctx))
 
+	for _, q := range []store.ListQuery{{}, users.Where("Team", "red")} {
+		q.Limit, q.Reverse = 10, true
+		q.Cursor = must(users.List(w.ctx, q).Await(w.ctx)).Next
+		must(users.List(w.ctx, q).Await(w.ctx))
+	}
+
+	const sorted = "Team, lower(Email)"
+	w.ok(users.EnsureUnique(w.ctx, sorted))
+	must(users.LoadBy(w.ctx, sorted, "red", "7@x").Await(w.ctx))
+	must(s.Transact(w.ctx, func(tx *actor.Tx) error {
+		in := users.In(tx)
+		_, _ = in.LoadBy(sorted, "red", "absent@x")
+		return errors.Join(in.Update("user/1", takeEmailOf(1)), in.Update("user/2", takeEmailOf(2)))
+	}).Await(w.ctx))
+	for _, isReversed := range []bool{false, true} {
+		q := users.Where(sorted, "red")
+		q.From, q.Before, q.Reverse, q.Limit = "2", "8", isReversed, 10
+		q.Cursor = must(users.List(w.ctx, q).Await(w.ctx)).Next
+		must(users.List(w.ctx, q).Await(w.ctx))
+		must(users.Count(w.ctx, q).Await(w.ctx))
+	}
+	must(users.RemoveAll(w.ctx, users.Where(sorted, "red", "4@x")))
+
+	must(keys.Drop(w.ctx, w.eng, keys.Field{Definition: "user", Name: "Team text, lower(Email) text"}))
 	must(keys.Drop(w.ctx, w.eng, keys.Field{Definition: "user", Name: "Team"}))
-	w.ok(declared.Keys.Drop(w.ctx, w.eng))
+	w.ok(errors.Join(declared.SortedKeys.Drop(w.ctx, w.eng), declared.Keys.Drop(w.ctx, w.eng)))
 }
 
 func ofKeys() []bound {
 	const page = "a page of 250"
-	return append(byKey(0, "load by key", "load labelled", "key name", "next keys", "SELECT quorate_fields", "SELECT quorate_keys", "SELECT quorate_keys_changed"),
+	return append(byKey(0, "load by key", "load labelled", "key name", "next keys", "SELECT quorate_fields", "SELECT quorate_keys", "SELECT quorate_keys_changed",
+		"SELECT quorate_sorted_fields", "SELECT quorate_sorted_keys", "SELECT quorate_keys_checked"),
 		is("INSERT quorate_migrations", few, 1, "its key").in("keys"),
 		is("SELECT pg_trigger", few, 0, "the declarations").in("keys").only(onPostgres),
 		is("relist", 100, 5, "the keys of one record").in("keys"),
 		is("list and load", 600, 0, "a page of up to 100"),
+		is("list and load by key", 100, 0, "a page of 10"),
+		is("list by key", few, 0, "a page of one"),
+		is("free keys", few, 1, "its keys").only(onPostgres),
 		is("absent key", few, 1, "its keys"),
 		is("release keys", few, 2, "the keys of one record"),
 		is("keys changed", few, 1, "its key"),

@@ -74,8 +74,9 @@ func (l *runningLoops) close(ctx context.Context) {
 
 // loop is what RunTimers and Relay share.
 type loop struct {
-	log  *slog.Logger
-	stop context.CancelCauseFunc
+	log      *slog.Logger
+	stop     context.CancelCauseFunc
+	reporter *reporter
 
 	nextWarning map[string]time.Time // by message
 }
@@ -84,7 +85,7 @@ type loop struct {
 func (s *Store) runLoop(ctx context.Context, log *slog.Logger, run func(context.Context, *loop) error) error {
 	running, stop := context.WithCancelCause(ctx)
 	defer stop(nil)
-	l := &loop{log: log, stop: stop, nextWarning: make(map[string]time.Time)}
+	l := &loop{log: log, stop: stop, reporter: newReporter(s.st, log), nextWarning: make(map[string]time.Time)}
 	if !s.loops.add(l) {
 		return store.ErrClosed
 	}

@@ -49,6 +49,7 @@ var loopCases = map[string]func(*loopCase){
 	"messages of others":    (*loopCase).messagesAreFoundAmongThoseOfOthers,
 	"slow emitter":          (*loopCase).aMessageBehindTheScanIsNotOvertaken,
 	"lost lease":            (*loopCase).aLostLeaseEndsTheDelivery,
+	"bad message":           (*loopCase).aBadMessageHoldsBackOnlyItsRecord,
 	"reused number":         (*loopCase).aReusedNumberIsNotAcknowledged,
 	"large messages":        (*loopCase).pagesAreBoundedInBytes,
 	"close":                 (*loopCase).closeWaitsForTheDelivery,

@@ -1,10 +1,12 @@
 package actor
 
 import (
+	"cmp"
 	"context"
 	"crypto/sha256"
 	"errors"
 	"fmt"
+	"runtime/debug"
 	"slices"
 	"time"
 
@@ -20,10 +22,15 @@ import (
 // or that of [coordination.New] if the tables of leases cannot be created.
 //
 // fn gets a page of up to 1,000 messages or about a megabyte. Pages begin with one message, and double until fn needs a
-// second longer than for one. First deliveries are in the order in which each record has emitted them. A page is removed
-// once fn has returned nil. After an error, which is logged, its messages are delivered again, and pages begin with one
-// message again. The pauses between errors grow to a minute. Later messages wait, so fn must drop a message that can never
-// be delivered. A row that is not an event is logged, and stays in the outbox.
+// second longer than for one. First deliveries are in the order in which each record has emitted them. Rows that other
+// programs have inserted count as one record's. A row that is not an event is logged, and stays in the outbox.
+//
+// If fn returns an error or panics, the page's messages are delivered again, and pages begin with one message again. A
+// message that fails alone holds back only the later messages of its record. It is retried after pauses that grow to a
+// minute, until it is delivered or an operator discards it. If the messages of three records fail in a row, Relay assumes an
+// outage: it tries one of the oldest 1,000 messages at a time, with pauses that grow to 15 s, until one is delivered.
+//
+// Failures, and a call of fn that takes over 30 s, are logged once a minute, and shown by "quorate status" and the web UI.
 //
 // When ctx ends or the store closes, fn has another 5 s to finish its page, and only then does its context end.
 // [Store.Close] waits for that, so fn must not close the store.
@@ -32,7 +39,8 @@ import (
 // the lease is lost. Another process takes over within 15 s of a crash. If nothing fails or is interrupted, each message is delivered once.
 //
 // Relay polls four times a second. A poll writes nothing, and reads at most 2,000 messages of all targets. The outbox has
-// no index on the target, so each 10,000 waiting messages of other targets delay a delivery by a request, or two on PostgreSQL.
+// no index on the target, so each 10,000 messages that are held back or have another target delay a delivery by a request,
+// or two on PostgreSQL.
 func (s *Store) Relay(ctx context.Context, target string, fn func(context.Context, []store.OutboxEntry) error) error {
 	if fn == nil {
 		return &store.InvalidError{Field: "fn", Reason: "is nil"}
@@ -40,7 +48,7 @@ func (s *Store) Relay(ctx context.Context, target string, fn func(context.Contex
 	if err := checkOptionalName("target", target); err != nil {
 		return err
 	}
-	r := &relay{outbox: polling.Outbox{Store: s.st, Target: target}, fn: fn, pageSize: 1}
+	r := &relay{outbox: polling.Outbox{Store: s.st, Target: target}, fn: fn, pageSize: 1, holds: make(holds)}
 	return s.runLoop(ctx, s.commits.failures.log.With("target", target), r.run)
 }
 
@@ -53,7 +61,17 @@ const (
 	pageGrace = 5 * time.Second
 	// pageTime is how much longer than one message a page should take, so that it ends well within pageGrace.
 	pageTime = time.Second
+	// removalDelay is how long a delivered page waits for further pages, so that quick calls of fn share a removal.
+	removalDelay = 100 * time.Millisecond
+	// outageFailures is how many records must fail in a row to count as an outage.
+	outageFailures = 3
+	// maxOutagePause bounds the pause between two calls in an outage. What looks like one may be a series of bad messages,
+	// and a good message then waits that long.
+	maxOutagePause = 15 * time.Second
 )
+
+// errOutage ends the deliveries until a pause has passed.
+var errOutage = errors.New("the recipient seems to be down")
 
 // relay is one call of Relay.
 type relay struct {
@@ -62,14 +80,33 @@ type relay struct {
 	fn     func(context.Context, []store.OutboxEntry) error
 
 	unreadable map[int64]bool // the rows that the latest read has left out
-	failures   int            // of fn, in a row
-	// pageSize starts again at 1 after a failure. A recipient that fails now and then might never get through a full page.
+	// pageSize starts again at 1 after a failure. That finds the bad message, and a recipient that fails now and then
+	// might never get through a full page.
 	pageSize int
 	callTime time.Duration // what fn last took for one message, which no smaller page could save
+	// failedRecords counts the records that have begun to fail since the latest delivery. Retries do not count, because
+	// a bad message fails again whether or not the recipient is down.
+	failedRecords int
+
+	holds          holds
+	holdsCheckedAt time.Time
+	retriesRestEnd time.Time
+
+	delivered      []polling.Message // not removed yet
+	deliveredSince time.Time
+	lingersUntil   time.Time
+}
+
+// message is a row of the outbox with its decoded event.
+type message struct {
+	polling.Message
+	entry store.OutboxEntry
 }
 
 func (r *relay) run(ctx context.Context, l *loop) error {
 	r.loop = l
+	stopReporter := r.reporter.start(ctx, polling.Queue{Table: polling.OutboxTable, Name: r.outbox.Target})
+	defer stopReporter()
 	leases, err := r.openLeases(ctx)
 	if err != nil {
 		return err
@@ -85,15 +122,28 @@ func (r *relay) run(ctx context.Context, l *loop) error {
 	if err != nil {
 		return err
 	}
-	for r.awaitMessage(ctx, time.Time{}) {
-		// The polls may not find the same message again soon, so only an empty page ends the attempts.
-		for ctx.Err() == nil && !r.deliverUnder(ctx, lock) {
-			retry.Sleep(ctx, retryPause(r.failures))
-		}
-		r.failures = 0
+	for r.awaitWork(ctx, time.Time{}) {
+		r.drain(ctx, lock)
 		retry.Sleep(ctx, loopInterval)
 	}
 	return nil
+}
+
+// drain delivers until only held messages are left. It outlasts failures, because the polls may not find the same
+// message again soon. It pauses without the lease, because another process may do better.
+func (r *relay) drain(ctx context.Context, lock *coordination.Lock) {
+	for ctx.Err() == nil {
+		err := r.deliverUnder(ctx, lock)
+		switch {
+		case err == nil:
+			return
+		case errors.Is(err, errOutage):
+			retry.Sleep(ctx, min(retryPause(r.failedRecords-outageFailures), maxOutagePause))
+		default:
+			r.requestFailed(ctx, err)
+			retry.Sleep(ctx, loopInterval)
+		}
+	}
 }
 
 func (r *relay) openLeases(ctx context.Context) (*coordination.Provider, error) {
@@ -106,15 +156,17 @@ func (r *relay) openLeases(ctx context.Context) (*coordination.Provider, error) 
 	}
 }
 
-// awaitMessage polls until it finds a message, and reports whether it has. It gives up when ctx ends, or at the
-// deadline unless that is zero.
-func (r *relay) awaitMessage(ctx context.Context, deadline time.Time) bool {
+// awaitWork polls until it finds a message or a retry is due, and reports whether it has. It gives up when ctx ends, or
+// at the deadline unless that is zero.
+func (r *relay) awaitWork(ctx context.Context, deadline time.Time) bool {
 	for ctx.Err() == nil && (deadline.IsZero() || time.Now().Before(deadline)) {
+		r.checkHolds(ctx)
 		found, err := r.outbox.Poll(ctx)
 		if err != nil {
 			r.requestFailed(ctx, err)
 		}
-		if slices.ContainsFunc(found.Rows, func(seq int64) bool { return !r.unreadable[seq] }) {
+		hasMessage := slices.ContainsFunc(found.Rows, func(seq int64) bool { return !r.unreadable[seq] })
+		if hasMessage || r.isRetryDue() {
 			return true
 		}
 		if !found.IsBehind {
@@ -124,43 +176,123 @@ func (r *relay) awaitMessage(ctx context.Context, deadline time.Time) bool {
 	return false
 }
 
-// deliverUnder takes the lease and delivers messages. It reports whether none is left. After a failure it gives up the
-// lease, because another process may do better.
-func (r *relay) deliverUnder(ctx context.Context, lock *coordination.Lock) (isEmpty bool) {
-	held, err := lock.Acquire(ctx)
+// tenure is one possession of the lease.
+type tenure struct {
+	lease *coordination.Held
+	// calling is the context of fn. It ends with the lease, or some time after the loop.
+	calling context.Context
+}
+
+// deliverUnder takes the lease and delivers messages. It returns nil once only held messages are left.
+func (r *relay) deliverUnder(ctx context.Context, lock *coordination.Lock) error {
+	lease, err := lock.Acquire(ctx)
 	if err != nil {
-		r.requestFailed(ctx, err)
-		return false
+		return err
 	}
-	defer func() { _ = held.Release(ctx) }() // It continues in the background, or else the lease expires.
-	sending, endSending := outlast(ctx, pageGrace)
-	defer endSending(nil)
+	defer func() { _ = lease.Release(ctx) }() // It continues in the background, or else the lease expires.
+	calling, endCalling := outlast(ctx, pageGrace)
+	defer endCalling(nil)
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
-	defer context.AfterFunc(held.Context(), func() {
+	defer context.AfterFunc(lease.Context(), func() {
 		cancel()
-		endSending(context.Cause(held.Context()))
+		endCalling(context.Cause(lease.Context()))
 	})()
 
-	var lingersUntil time.Time
+	r.lingersUntil = time.Time{}
 	for {
-		messages, entries, err := r.readOldest(ctx)
+		hadMessages, err := r.deliverRound(ctx, tenure{lease, calling})
 		if err != nil {
-			r.requestFailed(ctx, err)
-			return false
+			return err
 		}
-		if len(entries) == 0 && (!time.Now().Before(lingersUntil) || !retry.Sleep(ctx, loopInterval) || !r.awaitMessage(ctx, lingersUntil)) {
-			return true
+		if hadMessages {
+			continue
 		}
-		for len(entries) > 0 {
-			n := min(len(entries), r.pageSize)
-			if ctx.Err() != nil || !held.Valid() || !r.deliver(sending, entries[:n:n]) || !r.remove(ctx, messages[:n]) {
-				return false
-			}
-			messages, entries = messages[n:], entries[n:]
-			lingersUntil = time.Now().Add(relayLinger)
+		if time.Now().After(r.lingersUntil) {
+			return nil
+		}
+		retry.Sleep(ctx, loopInterval)
+		if hasWork := r.awaitWork(ctx, r.lingersUntil); !hasWork {
+			return nil
 		}
 	}
+}
+
+// deliverRound delivers the oldest messages that are not held, and then retries held ones. It removes what it has
+// delivered, also after an error. It reports whether it has found messages, or has released a record that may have some.
+func (r *relay) deliverRound(ctx context.Context, t tenure) (hadMessages bool, err error) {
+	defer func() { err = cmp.Or(r.removeDelivered(ctx), err) }()
+	r.checkHolds(ctx)
+	messages, err := r.readOldest(ctx)
+	if err != nil {
+		return false, err
+	}
+	if err := r.deliverInPages(ctx, t, messages); err != nil {
+		return false, err
+	}
+	heldBefore := len(r.holds)
+	err = r.retryHeld(ctx, t)
+	return len(messages) > 0 || len(r.holds) < heldBefore, err
+}
+
+// deliverInPages delivers messages, except those of the records that fail.
+func (r *relay) deliverInPages(ctx context.Context, t tenure, messages []message) error {
+	for len(messages) > 0 {
+		if r.failedRecords > 0 {
+			// Bad messages often come in a series. One from the other end tells that from an outage.
+			moveToFront(messages, messages[len(messages)-1].Record)
+		}
+		if err := r.prepareCall(ctx, t); err != nil {
+			return err
+		}
+		page := messages[:min(len(messages), r.pageSize)]
+		err := r.deliver(t.calling, page)
+		switch {
+		case err == nil:
+			messages = messages[len(page):]
+		case ctx.Err() != nil: // The end of the loop or the lease is no fault of a message.
+			return ctx.Err()
+		case len(page) > 1:
+			r.pageSize = 1
+			r.warn(ctx, "a page of messages failed, and will be delivered again", "messages", len(page), "error", err)
+		default:
+			failed := page[0]
+			r.pageSize = 1
+			r.failedRecords++
+			r.hold(ctx, failed, err)
+			if r.isInOutage() {
+				return errOutage
+			}
+			messages = slices.DeleteFunc(messages, func(m message) bool { return m.Record == failed.Record })
+		}
+	}
+	return nil
+}
+
+func (r *relay) isInOutage() bool { return r.failedRecords >= outageFailures }
+
+// moveToFront moves a record's first message to the front, which changes no record's order.
+func moveToFront(messages []message, record polling.Record) {
+	at := slices.IndexFunc(messages, func(m message) bool { return m.Record == record })
+	first := messages[at]
+	copy(messages[1:], messages[:at])
+	messages[0] = first
+}
+
+// prepareCall removes the messages that were delivered some time ago. It returns an error if fn must not be called.
+func (r *relay) prepareCall(ctx context.Context, t tenure) error {
+	if time.Since(r.deliveredSince) >= removalDelay {
+		if err := r.removeDelivered(ctx); err != nil {
+			return err
+		}
+	}
+	if err := ctx.Err(); err != nil {
+		return err
+	}
+	if !t.lease.Valid() {
+		return coordination.ErrLost
+	}
+	return nil
 }
 
 // outlast returns a context that ends some time after ctx.
@@ -178,42 +310,71 @@ func outlast(ctx context.Context, grace time.Duration) (context.Context, context
 
 // readOldest returns the oldest messages that can be decoded. It reads from the start, because PostgreSQL may show a message
 // only after others with higher numbers, and a cursor would let its record's next message overtake it.
-func (r *relay) readOldest(ctx context.Context) (messages []polling.Message, entries []store.OutboxEntry, err error) {
+func (r *relay) readOldest(ctx context.Context) (messages []message, _ error) {
 	unreadable := make(map[int64]bool)
-	for after := int64(0); len(entries) == 0; {
+	for after := int64(0); len(messages) == 0; {
 		page, err := r.outbox.Page(ctx, after)
 		if err != nil {
-			return nil, nil, err
+			return nil, err
 		}
 		if len(page) == 0 {
 			break
 		}
-		for _, m := range page {
-			after = m.Seq
-			entry := store.OutboxEntry{Seq: m.Seq, Target: r.outbox.Target}
-			if err := entry.Event.UnmarshalJSON([]byte(m.Event)); err != nil {
-				unreadable[m.Seq] = true
-				r.warn(ctx, "a row of the outbox is not an event, and stays there", "seq", m.Seq, "error", err)
+		for _, row := range page {
+			after = row.Seq
+			m, err := r.decode(row)
+			if err != nil {
+				unreadable[row.Seq] = true
+				r.warn(ctx, "a row of the outbox is not an event, and stays there", "seq", row.Seq, "error", err)
 				continue
 			}
-			messages, entries = append(messages, m), append(entries, entry)
+			messages = append(messages, m)
 		}
 	}
 	r.unreadable = unreadable
-	return messages, entries, nil
+	return messages, nil
 }
 
-func (r *relay) deliver(ctx context.Context, entries []store.OutboxEntry) bool {
+func (r *relay) decode(row polling.Message) (message, error) {
+	m := message{Message: row, entry: store.OutboxEntry{Seq: row.Seq, Target: r.outbox.Target}}
+	err := m.entry.Event.UnmarshalJSON([]byte(row.Event))
+	return m, err
+}
+
+// deliver passes a page to fn, and returns its error. After a success, the page awaits its removal.
+func (r *relay) deliver(ctx context.Context, page []message) error {
 	began := time.Now()
-	if err := r.fn(ctx, entries); err != nil {
-		r.failures++
-		r.pageSize = 1
-		r.warn(ctx, "a delivery failed, and will be retried", "failures", r.failures, "error", err)
-		return false
+	if err := r.call(ctx, page); err != nil {
+		return err
 	}
-	r.failures = 0
-	r.resize(len(entries), time.Since(began))
-	return true
+	r.failedRecords = 0
+	r.resize(len(page), time.Since(began))
+	r.lingersUntil = time.Now().Add(relayLinger)
+	if len(r.delivered) == 0 {
+		r.deliveredSince = began
+	}
+	for _, m := range page {
+		r.delivered = append(r.delivered, m.Message)
+	}
+	return nil
+}
+
+// call calls fn, and turns a panic into an error.
+func (r *relay) call(ctx context.Context, page []message) (err error) {
+	entries := make([]store.OutboxEntry, len(page))
+	for i, m := range page {
+		entries[i] = m.entry
+	}
+	r.reporter.beginCall(page[0].Message)
+	defer r.reporter.endCall()
+	defer func() {
+		if v := recover(); v != nil {
+			stack := debug.Stack()
+			err = &PanicError{Value: v, Stack: stack}
+			r.warn(ctx, "the function of Relay panicked", "panic", v, "stack", string(stack))
+		}
+	}()
+	return r.fn(ctx, entries)
 }
 
 // resize chooses the size of the next page, after fn has delivered n messages.
@@ -228,19 +389,24 @@ func (r *relay) resize(n int, took time.Duration) {
 	}
 }
 
-// remove deletes delivered messages, and reports whether it has. It outlasts ctx a little, so that a shutdown does not
-// cause a second delivery.
-func (r *relay) remove(ctx context.Context, messages []polling.Message) bool {
+// removeDelivered deletes the delivered messages. It outlasts ctx a little, so that a shutdown does not cause a second
+// delivery.
+func (r *relay) removeDelivered(ctx context.Context) error {
+	messages := r.delivered
+	if len(messages) == 0 {
+		return nil
+	}
+	r.delivered = nil
 	removing, cancel := outlast(ctx, relayGrace)
 	defer cancel(nil)
 	for pauses := retry.Pauses(); ; {
 		err := r.outbox.Remove(removing, messages)
-		if err == nil {
-			return true
+		if err == nil || errors.Is(err, store.ErrClosed) {
+			return err
 		}
 		r.requestFailed(ctx, err)
-		if errors.Is(err, store.ErrClosed) || !retry.Sleep(removing, pauses.NextBackOff()) {
-			return false
+		if isAwake := retry.Sleep(removing, pauses.NextBackOff()); !isAwake {
+			return err
 		}
 	}
 }

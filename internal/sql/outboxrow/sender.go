@@ -59,6 +59,27 @@ func SQLSender(d engine.Dialect, column string) string {
 	return `CASE WHEN ` + hasSender + ` THEN substr(` + rest + `,1,nullif(` + query.Instr(d) + `(` + rest + `,'"'),0)-1) END`
 }
 
+// SQLField is a field of the JSON in a column of events, or null. It does not depend on valid JSON.
+func SQLField(d engine.Dialect, column, field string) string {
+	text := `CAST(` + column + ` AS TEXT)`
+	if d == engine.PostgreSQL {
+		return `quorate_json(` + text + `,'` + field + `')`
+	}
+	return `CASE WHEN json_valid(` + text + `) THEN json_extract(` + text + `,'$.` + field + `') END`
+}
+
+// SQLMark identifies a row of the outbox by its number and its event's id, because a failover or a restore hands out
+// numbers again.
+func SQLMark(d engine.Dialect) string { return `seq||':'||` + SQLHex(d, SQLField(d, "event", "id")) }
+
+// SQLHex is a text in hexadecimal, in which any text returns to the database unchanged. It is empty for null.
+func SQLHex(d engine.Dialect, text string) string {
+	if d == engine.PostgreSQL {
+		return `encode(convert_to(coalesce(` + text + `,''),'UTF8'),'hex')`
+	}
+	return `hex(` + text + `)`
+}
+
 // SenderID returns the id for a result of [SQLSender], or "" if there is none.
 func SenderID(escaped string) string {
 	literal, err := jsontext.Check(`"`+escaped+`"`, 1)

@@ -2,7 +2,9 @@ package polling
 
 import (
 	"context"
+	"encoding/hex"
 	"fmt"
+	"iter"
 	"strconv"
 	"strings"
 
@@ -18,14 +20,31 @@ type Outbox struct {
 	Target string // empty for the messages that have none
 
 	cursors cursors
+	skipped []string // see Skip
 }
 
 // Message is a row of the outbox.
 type Message struct {
-	Seq   int64
-	Event string // as it was emitted
+	Seq    int64
+	Event  string // as it was emitted
+	Record Record
 
-	mark string // see markSQL
+	mark string // see [outboxrow.SQLMark]
+}
+
+// IsSame reports whether two messages are the same row.
+func (m Message) IsSame(other Message) bool { return m.mark == other.mark && m.Record == other.Record }
+
+// Record identifies the record that has emitted a message. All rows that name no sender have the same Record. It is in
+// hexadecimal, so that it returns to the database unchanged.
+type Record string
+
+const recordPrefix = "r" // An empty text would get lost in a list.
+
+// ID returns the record's id, or "" if the row names none.
+func (r Record) ID() string {
+	escaped, _ := hex.DecodeString(strings.TrimPrefix(string(r), recordPrefix))
+	return outboxrow.SenderID(string(escaped))
 }
 
 // pageBytes is the size after which a page takes no further message. An rqlite node builds a whole answer in memory.
@@ -37,23 +56,47 @@ const ScanWindow = 10_000
 
 const isOfTarget = `coalesce(target_id,'')=?`
 
-// markSQL identifies a row by its number and its event's id, because a failover or a restore hands out numbers again. The
-// id is in hexadecimal, so that any id returns to the database unchanged.
-func (o *Outbox) markSQL() string {
-	const event = `CAST(event AS TEXT)`
-	if o.isOnPostgres() {
-		return `seq||':'||encode(convert_to(coalesce(quorate_json(` + event + `,'id'),''),'UTF8'),'hex')`
-	}
-	return `seq||':'||hex(CASE WHEN json_valid(` + event + `) THEN json_extract(` + event + `,'$.id') END)`
+// recordSQL is a row's [Record].
+func (o *Outbox) recordSQL() string {
+	return `'` + recordPrefix + `'||` + outboxrow.SQLHex(o.dialect(), outboxrow.SQLSender(o.dialect(), "event"))
 }
 
-func (o *Outbox) isOnPostgres() bool { return o.Store.Engine().Traits().Dialect == engine.PostgreSQL }
+// textsSQL is a subquery with the texts that its parameter separates by commas. They must need no escaping in JSON.
+func (o *Outbox) textsSQL() string {
+	if o.isOnPostgres() {
+		return `(SELECT unnest(string_to_array(?,',')))`
+	}
+	return `(SELECT value FROM json_each('["'||replace(?,',','","')||'"]'))`
+}
+
+func (o *Outbox) dialect() engine.Dialect { return o.Store.Engine().Traits().Dialect }
+
+func (o *Outbox) isOnPostgres() bool { return o.dialect() == engine.PostgreSQL }
+
+// Skip makes Poll and Page leave out all messages of these records, and of no others.
+func (o *Outbox) Skip(records iter.Seq[Record]) {
+	o.skipped = o.skipped[:0]
+	for record := range records {
+		o.skipped = append(o.skipped, string(record))
+	}
+}
+
+// isWanted returns the condition for the rows that Poll and Page return. It reads no event unless records are skipped.
+func (o *Outbox) isWanted() (sql string, args []engine.Value) {
+	target := engine.Text(o.Target)
+	if len(o.skipped) == 0 {
+		return isOfTarget, []engine.Value{target}
+	}
+	skipped := engine.Text(strings.Join(o.skipped, ","))
+	return isOfTarget + ` AND ` + o.recordSQL() + ` NOT IN ` + o.textsSQL(), []engine.Value{target, skipped}
+}
 
 // Poll returns the numbers of some messages. They may be gone already.
 func (o *Outbox) Poll(ctx context.Context) (Found[int64], error) {
-	sql := windowSQL(`seq`, isOfTarget, `outbox WHERE seq>?`)
 	found, err := o.cursors.poll(ctx, o.Store, func(after query.Row) engine.Statement {
-		return engine.Statement{Name: "poll outbox", SQL: sql, Args: []engine.Value{engine.Text(o.Target), engine.Int(after.Int(0))}}
+		isWanted, args := o.isWanted()
+		sql := windowSQL(`seq`, isWanted, `outbox WHERE seq>?`)
+		return engine.Statement{Name: "poll outbox", SQL: sql, Args: append(args, engine.Int(after.Int(0)))}
 	})
 	return convert(found, func(row query.Row) int64 { return row.Int(0) }), err
 }
@@ -65,7 +108,8 @@ func (o *Outbox) Page(ctx context.Context, after int64) ([]Message, error) {
 		if err != nil || len(seqs) == 0 {
 			return nil, err
 		}
-		if page, err := o.read(ctx, seqs); err != nil || len(page) > 0 {
+		page, err := o.Read(ctx, seqs)
+		if err != nil || len(page) > 0 {
 			return page, err
 		}
 	}
@@ -93,15 +137,21 @@ func (o *Outbox) oldest(ctx context.Context, after int64) ([]int64, error) {
 	}
 }
 
-// scanSQL returns the target's first messages in a window, and the last number of a full window.
-var scanSQL = fmt.Sprintf(`SELECT seq,0 AS is_end FROM (SELECT seq FROM (SELECT seq,target_id %[1]s LIMIT %[2]d) w WHERE %[3]s ORDER BY seq LIMIT %[4]d) own`+
-	` UNION ALL SELECT seq,1 FROM (SELECT seq %[1]s LIMIT 1 OFFSET %[5]d) e ORDER BY 1`,
-	`FROM outbox WHERE seq>? ORDER BY seq`, ScanWindow, isOfTarget, Window, ScanWindow-1)
+// scanSQL returns a query for the first wanted messages in a window, and for the last number of a full window.
+func scanSQL(isWanted string) string {
+	const rows = `FROM outbox WHERE seq>? ORDER BY seq`
+	window := fmt.Sprintf(`SELECT seq,CASE WHEN %s THEN 1 ELSE 0 END AS is_own %s LIMIT %d`, isWanted, rows, ScanWindow)
+	wanted := fmt.Sprintf(`SELECT seq FROM (%s) w WHERE is_own=1 ORDER BY seq LIMIT %d`, window, Window)
+	last := fmt.Sprintf(`SELECT seq %s LIMIT 1 OFFSET %d`, rows, ScanWindow-1)
+	return `SELECT seq,0 AS is_end FROM (` + wanted + `) own UNION ALL SELECT seq,1 FROM (` + last + `) e ORDER BY 1`
+}
 
 // scan returns the numbers of up to [Window] messages, and how many windows it has read.
 func (o *Outbox) scan(ctx context.Context, after int64) (seqs []int64, windows int, _ error) {
 	for hasMore := true; hasMore && len(seqs) < Window; windows++ {
-		rows, err := query.Rows(ctx, o.Store, "scan outbox", scanSQL, engine.Int(after), engine.Text(o.Target), engine.Int(after))
+		isWanted, args := o.isWanted()
+		args = append(args, engine.Int(after), engine.Int(after))
+		rows, err := query.Rows(ctx, o.Store, "scan outbox", scanSQL(isWanted), args...)
 		if err != nil {
 			return nil, 0, err
 		}
@@ -117,23 +167,49 @@ func (o *Outbox) scan(ctx context.Context, after int64) (seqs []int64, windows i
 	return seqs, windows, nil
 }
 
-// read returns the first of some messages that fit into a page.
-func (o *Outbox) read(ctx context.Context, seqs []int64) ([]Message, error) {
+// Read returns the messages with these numbers, oldest first, as far as they fit into a page.
+func (o *Outbox) Read(ctx context.Context, seqs []int64) ([]Message, error) {
+	rows, err := query.Rows(ctx, o.Store, "outbox page", o.pageSQL(), engine.Text(o.Target), listOf(seqs))
+	if err != nil {
+		return nil, err
+	}
+	page := make([]Message, len(rows))
+	for i, row := range rows {
+		page[i] = Message{
+			Seq:    row.Int(0),
+			Event:  outboxrow.WithoutSender(row.Text(1)),
+			Record: Record(row.Text(2)),
+			mark:   row.Text(3),
+		}
+	}
+	return page, nil
+}
+
+// pageSQL is the query of Read. It adds up the sizes first, so that it reads only the events that fit.
+func (o *Outbox) pageSQL() string {
 	size := `octet_length(event)` // A cast would make SQLite read each value.
 	if o.isOnPostgres() {
 		size = `octet_length(CAST(event AS TEXT))`
 	}
 	sizes := `SELECT seq,` + size + ` AS size FROM outbox WHERE ` + isOfTarget + ` AND ` + o.isListedSQL()
-	sums := `SELECT seq,sum(size) OVER (ORDER BY seq)-size AS ahead FROM (` + sizes + `) s`
-	const ofRow = ` FROM outbox o WHERE o.seq=p.seq)`
-	sql := `SELECT seq,(SELECT CAST(event AS TEXT)` + ofRow + ` AS event,(SELECT ` + o.markSQL() + ofRow + ` AS mark` +
-		` FROM (` + sums + `) p WHERE ahead<` + strconv.Itoa(pageBytes) + ` ORDER BY seq`
-	rows, err := query.Rows(ctx, o.Store, "outbox page", sql, engine.Text(o.Target), listOf(seqs))
-	page := make([]Message, len(rows))
-	for i, row := range rows {
-		page[i] = Message{Seq: row.Int(0), Event: outboxrow.WithoutSender(row.Text(1)), mark: row.Text(2)}
+	offsets := `SELECT seq,sum(size) OVER (ORDER BY seq)-size AS bytes_before FROM (` + sizes + `) s`
+	lookUp := func(value string) string { return `(SELECT ` + value + ` FROM outbox o WHERE o.seq=p.seq)` }
+	return `SELECT seq,` +
+		lookUp(`CAST(event AS TEXT)`) + ` AS event,` +
+		lookUp(o.recordSQL()) + ` AS record,` +
+		lookUp(outboxrow.SQLMark(o.dialect())) + ` AS mark` +
+		` FROM (` + offsets + `) p WHERE bytes_before<` + strconv.Itoa(pageBytes) + ` ORDER BY seq`
+}
+
+// Remaining returns which of these numbers the target's messages still have. Like a poll, it may see an old state.
+func (o *Outbox) Remaining(ctx context.Context, seqs []int64) (map[int64]bool, error) {
+	sql := `SELECT seq FROM outbox WHERE ` + isOfTarget + ` AND ` + o.isListedSQL()
+	rows, err := query.Rows(enginectx.Poll.Mark(ctx), o.Store, "remaining messages", sql, engine.Text(o.Target), listOf(seqs))
+	remaining := make(map[int64]bool, len(rows))
+	for _, row := range rows {
+		remaining[row.Int(0)] = true
 	}
-	return page, err
+	return remaining, err
 }
 
 // isListedSQL is a condition on a row's number. Its parameter is the result of listOf.
@@ -158,11 +234,7 @@ func (o *Outbox) Remove(ctx context.Context, messages []Message) error {
 	for i, m := range messages {
 		seqs[i], marks[i] = m.Seq, m.mark
 	}
-	isMarked := ` IN (SELECT value FROM json_each('["'||replace(?,',','","')||'"]'))`
-	if o.isOnPostgres() {
-		isMarked = `=ANY(string_to_array(?,','))`
-	}
-	sql := `DELETE FROM outbox WHERE ` + o.isListedSQL() + ` AND ` + o.markSQL() + isMarked
+	sql := `DELETE FROM outbox WHERE ` + o.isListedSQL() + ` AND ` + outboxrow.SQLMark(o.dialect()) + ` IN ` + o.textsSQL()
 	ctx, cancel := context.WithTimeout(enginectx.ByIndex.Mark(ctx), o.Store.TimeLimit())
 	defer cancel()
 	args := []engine.Value{listOf(seqs), engine.Text(strings.Join(marks, ","))}

@@ -1,6 +1,8 @@
 package bounds
 
 import (
+	"slices"
+
 	"github.com/quorate/quorate/internal/sql/polling"
 	"github.com/quorate/quorate/store"
 )
@@ -12,5 +14,15 @@ func (w *world) playLoops(s *store.Store) {
 	outbox := polling.Outbox{Store: s, Target: "plain"}
 	must(timers.Poll(w.ctx))
 	must(outbox.Poll(w.ctx))
-	w.ok(outbox.Remove(w.ctx, must(outbox.Page(w.ctx, 0))))
+	page := must(outbox.Page(w.ctx, 0))
+	must(outbox.Remaining(w.ctx, []int64{page[0].Seq}))
+	outbox.Skip(slices.Values([]polling.Record{page[0].Record}))
+	must(outbox.Poll(w.ctx))
+	must(outbox.Page(w.ctx, 0))
+	w.ok(outbox.Remove(w.ctx, page))
+
+	reporter := polling.Reporter{Store: s, ID: "process"}
+	w.ok(reporter.Write(w.ctx, polling.Report{}))
+	must(reporter.HasExpired(w.ctx))
+	w.ok(reporter.Delete(w.ctx))
 }

@@ -312,7 +312,7 @@ func TestDeafEngine(t *testing.T) {
 
 // Each outcome an engine reports reaches the future as what it is.
 func TestOutcomes(t *testing.T) {
-	statement := &engine.StatementError{Index: 0, Message: "constraint failed"}
+	statement := &engine.StatementError{Index: 1, Message: "constraint failed"}
 	for name, test := range map[string]struct {
 		script func(ctx context.Context, r *request) error
 		want   []error // nil if the commit is won

@@ -240,7 +240,7 @@ func (c *expiryCase) aDuplicatedCreationDoesNotComeBack() {
 		defer func() { await(c, RecordsOf[invoice](c.rival, c.definition).Remove(ctx, id)) }()
 		return send()
 	})
-	wantErr(c, c.invoices.Save(ctx, Record[invoice]{ID: id}), store.ErrConflict)
+	wantErr(c, c.invoices.Save(ctx, Record[invoice]{ID: id}), store.ErrOutcomeUnknown)
 	c.wantRows(id, 0)
 }
 

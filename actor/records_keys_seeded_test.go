@@ -9,6 +9,7 @@ import (
 	"sync/atomic"
 	"testing"
 
+	"github.com/quorate/quorate/internal/base/nature"
 	"github.com/quorate/quorate/internal/sql/declared"
 	"github.com/quorate/quorate/internal/sql/keys"
 	"github.com/quorate/quorate/internal/sql/query"
@@ -74,6 +75,23 @@ func (c keysCase) mixWrites(seed uint64) {
 	mayShare.Store(true)
 	writeSome(0, 40)
 	c.wantKeysOfDocuments()
+	if nature.CanLoseResponses(c.wire.Traits()) {
+		c.createLate(func() { writeSome(round.Add(1), 2) })
+		c.wantKeysOfDocuments()
+	}
+}
+
+// createLate lets the first request of a creation arrive after its record has been removed, amid other writes.
+func (c keysCase) createLate(writeSome func()) {
+	arrive := c.delayNextWrite("create")
+	await(c, c.save("late", member{Email: "late@x"}))
+	writeSome()
+	await(c, c.rivals.Remove(c.Context(), c.id("late")))
+	var others sync.WaitGroup
+	others.Go(writeSome)
+	arrive()
+	others.Wait()
+	await(c, c.save("next", member{Email: "late@x"}))
 }
 
 // writeAtRandom writes through the rival, which knows of no declaration. Package compat adds a process of release 0.13.

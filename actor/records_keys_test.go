@@ -247,10 +247,12 @@ func TestAnUnknownOutcomeIsNotTaken(t *testing.T) {
 		if err := members.EnsureUnique(t.Context(), "email"); err != nil {
 			t.Fatal(err)
 		}
-		ann := Record[member]{Value: member{Email: "ann@x"}}
-		await(t, members.Save(t.Context(), ann))
+		await(t, members.Save(t.Context(), Record[member]{Value: member{Email: "ann@x"}}))
+		await(t, members.Save(t.Context(), Record[member]{ID: "bob"}))
+		bob := await(t, members.Load(t.Context(), "bob"))
+		bob.Value.Email = "ann@x"
 		c.Inject(rqlitetest.Match{Kind: rqlitetest.KindExecute, Times: 1}, rqlitetest.ResetApplied())
-		_, err := members.Save(t.Context(), ann).Await(t.Context())
+		_, err := members.Save(t.Context(), bob).Await(t.Context())
 		if !errors.Is(err, store.ErrOutcomeUnknown) || errors.Is(err, store.ErrTaken) || errors.As(err, new(*store.TakenError)) {
 			t.Errorf("got %v, want only an unknown outcome", err)
 		}

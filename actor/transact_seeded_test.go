@@ -165,6 +165,16 @@ func (h *history) remove(records *Records[invoice], i int) (a access, _ error) {
 	return orAbsent(a, i, err)
 }
 
+func (h *history) create(records *Records[invoice], i int) (a access, _ error) {
+	a.reads[i], a.writes[i] = absent, h.newNumber()
+	_, err := records.Save(h.ctx, Record[invoice]{ID: h.ids[i], Value: invoice{Number: a.writes[i]}}).Await(h.ctx)
+	if errors.Is(err, store.ErrConflict) {
+		return access{}, nil
+	}
+	a.mayBeLost = err != nil
+	return a, err
+}
+
 // orAbsent returns a, unless the call has found its cell absent.
 func orAbsent(a access, i int, err error) (access, error) {
 	if !errors.Is(err, store.ErrNotFound) {
@@ -214,21 +224,23 @@ func (h *history) snapshot(s *Store) (a access, _ error) {
 // playHistory lets callers on all stores make random calls, and returns what is wrong with their history. No call but a
 // Save may fail, or end with an unknown outcome. calm ends the faults.
 func playHistory(t *testing.T, seed uint64, stores []*Store, maxPause time.Duration, calm func()) error {
-	const callers, calls = 9, 25
+	const callers, calls = 9, 30
 	h := &history{ctx: t.Context(), ids: ids(fmt.Sprint("cell of seed ", seed), cellCount)}
 	inParallel(callers, func(caller int) {
 		random := rand.New(rand.NewPCG(seed, uint64(caller)))
 		s := stores[caller%len(stores)]
 		records := RecordsOf[invoice](s, "cell")
 		for range calls {
-			switch i := random.IntN(cellCount); random.IntN(10) {
+			switch i := random.IntN(cellCount); random.IntN(14) {
 			case 0:
 				h.record(func() (access, error) { return h.update(records, i) })
-			case 1:
+			case 1, 2:
 				h.record(func() (access, error) { return h.remove(records, i) })
-			case 2:
+			case 3, 4, 5:
+				h.record(func() (access, error) { return h.create(records, i) })
+			case 6:
 				h.loadAndSave(records, i)
-			case 3:
+			case 7:
 				h.record(func() (access, error) { return h.snapshot(s) })
 			default:
 				h.record(func() (access, error) { return h.transact(s, random) })
@@ -257,16 +269,14 @@ func playHistory(t *testing.T, seed uint64, stores []*Store, maxPause time.Durat
 
 var errNotSerializable = errors.New("the history is not strictly serializable")
 
-// disturbWrites makes a wire lose some requests and some responses, and deliver some requests late. edit sees each statement
+// disturbWrites makes a wire lose some requests and some responses, and deliver some requests late. edit sees each request
 // before it is sent. The returned function ends the faults, and waits for the late requests.
-func disturbWrites(w *wire.Wire, seed uint64, maxDelay time.Duration, edit func(*engine.Statement)) (calm func()) {
+func disturbWrites(w *wire.Wire, seed uint64, maxDelay time.Duration, edit func([]engine.Statement)) (calm func()) {
 	var mu sync.Mutex
 	var late sync.WaitGroup
 	random := rand.New(rand.NewPCG(seed, 99))
 	w.OnWrite(func(stmts []engine.Statement, send wire.Request) ([]engine.Result, error) {
-		for i := range stmts {
-			edit(&stmts[i])
-		}
+		edit(stmts)
 		mu.Lock()
 		fault, delay := random.IntN(30), time.Duration(random.Int64N(int64(maxDelay)))
 		mu.Unlock()
@@ -290,7 +300,7 @@ func disturbWrites(w *wire.Wire, seed uint64, maxDelay time.Duration, edit func(
 }
 
 // playOnCluster plays a history of three stores on a simulated cluster, with duplicated requests, elections and stale tentative loads too.
-func playOnCluster(t *testing.T, seed uint64, edit func(*engine.Statement)) (err error) {
+func playOnCluster(t *testing.T, seed uint64, edit func([]engine.Statement)) (err error) {
 	faketime.Test(t, func(t *testing.T) {
 		c, open := newCluster(t, rqlitetest.Seed(seed), rqlitetest.Latency(10*time.Millisecond, 5*time.Millisecond))
 		var stores []*Store
@@ -334,7 +344,7 @@ func TestHistoriesAreStrictlySerializable(t *testing.T) {
 	testkit.SlowConcurrent(t)
 	for seed := range uint64(testkit.Size(3, 60)) {
 		t.Run(fmt.Sprint("cluster, seed ", seed), func(t *testing.T) {
-			if err := playOnCluster(t, seed, func(*engine.Statement) {}); err != nil {
+			if err := playOnCluster(t, seed, func([]engine.Statement) {}); err != nil {
 				t.Error(err)
 			}
 		})
@@ -354,7 +364,7 @@ func TestHistoriesAreStrictlySerializable(t *testing.T) {
 			for seed := range uint64(testkit.Size(1, 10)) {
 				calm := func() {}
 				if name != "sqlite" { // A file loses nothing.
-					calm = disturbWrites(w, seed, 20*time.Millisecond, func(*engine.Statement) {})
+					calm = disturbWrites(w, seed, 20*time.Millisecond, func([]engine.Statement) {})
 				}
 				if err := playHistory(t, seed, stores, time.Millisecond, calm); err != nil {
 					t.Errorf("seed %d: %v", seed, err)
@@ -366,14 +376,27 @@ func TestHistoriesAreStrictlySerializable(t *testing.T) {
 
 func TestPlantedFaultsAreNotSerializable(t *testing.T) {
 	testkit.Slow(t)
-	for name, fault := range map[string]*strings.Replacer{
-		"write skew":         strings.NewReplacer("SELECT NULL FROM w WHERE CASE", "SELECT NULL FROM w WHERE 0 AND CASE", "w.head FROM w WHERE", "w.head FROM w WHERE 0 AND"),
-		"half a transaction": strings.NewReplacer("changes()<>?1", "0 AND ?1", "l.id=w.other", "0"),
+	replacing := func(oldAndNew ...string) func([]engine.Statement) {
+		replacer := strings.NewReplacer(oldAndNew...)
+		return func(stmts []engine.Statement) {
+			for i := range stmts {
+				stmts[i].SQL = replacer.Replace(stmts[i].SQL)
+			}
+		}
+	}
+	for name, fault := range map[string]func([]engine.Statement){
+		"late creation": func(stmts []engine.Statement) {
+			if isPlain := wire.Has(stmts, "create") && !wire.Has(stmts, "emit"); isPlain {
+				replacing("INSERT INTO quorate_sent", "INSERT OR IGNORE INTO quorate_sent")(stmts[:1])
+			}
+		},
+		"write skew":         replacing("SELECT NULL FROM w WHERE CASE", "SELECT NULL FROM w WHERE 0 AND CASE", "w.head FROM w WHERE", "w.head FROM w WHERE 0 AND"),
+		"half a transaction": replacing("changes()<>?1", "0 AND ?1", "l.id=w.other", "0"),
 	} {
 		t.Run(name, func(t *testing.T) {
 			const seeds = 10
 			for seed := range uint64(seeds) {
-				if errors.Is(playOnCluster(t, seed, func(st *engine.Statement) { st.SQL = fault.Replace(st.SQL) }), errNotSerializable) {
+				if errors.Is(playOnCluster(t, seed, fault), errNotSerializable) {
 					return
 				}
 			}

@@ -312,7 +312,7 @@ func TestReceiptsOfUpdatesAreDeleted(t *testing.T) {
 		create(t, s, "a")
 		for range 1000 {
 			await(t, s.Update(t.Context(), "a", count))
-			pass(time.Second)
+			pass(10 * time.Second)
 		}
 		if n := tokens(s); n == 0 || n > 2*100 {
 			t.Errorf("%d tokens are left after 1,000 updates", n)

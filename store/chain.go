@@ -20,9 +20,11 @@ import (
 // therefore remembers its successors' tokens, any of which proves that it won.
 
 // canChain reports whether a write may be part of a chain. Statements of the application may not, because they need
-// their own guard, and on PostgreSQL their own session. Nor may a joint write, which needs a receipt.
+// their own guard, and on PostgreSQL their own session. Nor may a joint write, or a commit whose earlier request
+// Apply must settle first.
 func (w *Write) canChain() bool {
-	return w.IsCommit() && w.joint == nil && !w.isSettleCopy && !w.encoded.HasStatements() && !w.encoded.IsAhead()
+	isPlain := w.IsCommit() && w.joint == nil && !w.isSettleCopy && !w.encoded.HasStatements() && !w.encoded.IsAhead()
+	return isPlain && !needsSettling(w) && !mayHaveWonUnmarked(w)
 }
 
 // Follows reports whether next may be sent with earlier, as the next link of a chain.
@@ -91,11 +93,19 @@ func roundsOf(writes []*Write) (rounds [][]*Write) {
 // on their own.
 func (a *applier) applyRounds(rounds [][]*Write) (toResend [][]*Write) {
 	s, all := a.s, slices.Concat(rounds...)
-	plans := make([]*plan.Plan, len(rounds))
-	for i, round := range rounds {
-		plans[i] = a.buildPlan(planWrites(round), nil)
+	// Only a first commit can need a receipt, because the others compare a token.
+	request, err := a.newTrackedRequest(rounds[0])
+	if err != nil {
+		a.failIfExpired(all, err)
+		return nil
 	}
-	err := a.sendRounds(plans)
+	defer request.end()
+	plans := make([]*plan.Plan, len(rounds))
+	plans[0] = a.buildPlan(planWrites(rounds[0]), request.forPlan())
+	for i, round := range rounds[1:] {
+		plans[i+1] = a.buildPlan(planWrites(round), plan.Request{})
+	}
+	err = a.sendTracked(request, plans[0], func() error { return a.sendRounds(plans) })
 	refused, isRefused := errors.AsType[*engine.StatementError](err)
 	switch {
 	case err == nil:

@@ -82,7 +82,7 @@ func calmStore(eng *fakeEngine) *Store {
 	return s
 }
 
-// fakeWrites prepares commits of new executions of these ids.
+// fakeWrites prepares commits of new executions of these ids. They have no receipts, which only a database can keep.
 func fakeWrites(t *testing.T, s *Store, ids ...string) []*Write {
 	t.Helper()
 	writes := make([]*Write, len(ids))
@@ -93,6 +93,7 @@ func fakeWrites(t *testing.T, s *Store, ids ...string) []*Write {
 		if writes[i], err = s.PrepareCommit(&Commit{Execution: x, Emits: []Emit{{Event: Event{ID: "event-" + id}}}}); err != nil {
 			t.Fatal(err)
 		}
+		writes[i].attempts = nil
 	}
 	return writes
 }

@@ -24,7 +24,6 @@ type joint struct {
 	expected []*plan.Write // the commits and the reads, in the order in which the caller has named their executions
 	removed  []*plan.Write // the commits after which the execution is deleted
 	shares   []share       // one for each change
-	attempts *attempts
 }
 
 // share is the part of a joint write that one change has contributed.
@@ -48,7 +47,7 @@ func (b bridge) PrepareJoint(read []*Execution, changes []*Write, removed []stri
 	if len(read) == 1 && len(changes) == 1 && len(removed)+len(absentKeys) == 0 && !plan.NeedsSendTokens(&b.s.traits) {
 		return changes[0], nil
 	}
-	j := &joint{shares: make([]share, len(changes)), attempts: new(attempts)}
+	j := &joint{shares: make([]share, len(changes))}
 	j.AbsentKeys = absentKeys
 	commits := make(map[string]*Write, len(read))
 	for _, w := range changes {
@@ -86,6 +85,7 @@ func (b bridge) PrepareJoint(read []*Execution, changes []*Write, removed []stri
 	head := commits[j.Commits[0].ID]
 	ordered.giveTo(head)
 	head.joint, head.size = j, int32(min(size, math.MaxInt32))
+	head.attempts = new(attempts)
 	return head, nil
 }
 
@@ -252,9 +252,9 @@ func (r SeqRange) part(from, n int) SeqRange {
 	return SeqRange{First: r.At(from), Len: n}
 }
 
-// cloneFor returns a copy of the joint for a copy of its head. The copies share their attempts.
+// cloneFor returns a copy of the joint for a copy of its head.
 func (j *joint) cloneFor(head *plan.Write) *joint {
-	second := &joint{attempts: j.attempts}
+	second := new(joint)
 	second.AbsentKeys = j.AbsentKeys
 	for _, w := range j.expected {
 		clone := head

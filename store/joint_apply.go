@@ -11,10 +11,11 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// jointRequest is what a transaction needs beyond its plan if it has joint writes. A nil jointRequest does nothing.
-type jointRequest struct {
+// trackedRequest is what a transaction needs beyond its writes if some of them track their attempts, as all joint writes
+// do. A nil trackedRequest does nothing.
+type trackedRequest struct {
 	s       *Store
-	heads   []*Write
+	writes  []*Write         // those with attempts
 	token   plan.IssuedToken // zero if the engine cannot lose a response
 	cleanup cleanup.Removal  // deletes the removed executions, and old tokens
 
@@ -23,16 +24,23 @@ type jointRequest struct {
 
 func isJoint(w *Write) bool { return w.joint != nil }
 
-// newJointRequest reads what belongs to the executions that the batch removes, and gives each joint its receipt.
-func (a *applier) newJointRequest(batch []*Write) (*jointRequest, error) {
-	if !slices.ContainsFunc(batch, isJoint) {
+func isTracked(w *Write) bool { return w.attempts != nil }
+
+// newTrackedRequest reads what belongs to the executions that the batch removes, and gives the request its receipt.
+func (a *applier) newTrackedRequest(batch []*Write) (*trackedRequest, error) {
+	if !slices.ContainsFunc(batch, isTracked) {
 		return nil, nil
 	}
 	s, now := a.s, clock.Now(a.s.eng)
-	r := &jointRequest{s: s}
-	r.heads, _ = partition(batch, isJoint)
+	r := &trackedRequest{s: s}
+	r.writes, _ = partition(batch, isTracked)
+	var heads []*Write
 	var victims []*cleanup.Victim
-	for _, head := range r.heads {
+	for _, head := range r.writes {
+		if !isJoint(head) {
+			continue
+		}
+		heads = append(heads, head)
 		for _, w := range head.joint.removed {
 			// The victim is the row as the commit leaves it, so a loser deletes nothing.
 			victims = append(victims, &cleanup.Victim{
@@ -50,8 +58,8 @@ func (a *applier) newJointRequest(batch []*Write) (*jointRequest, error) {
 	if !plan.NeedsSendTokens(&s.traits) {
 		return r, nil
 	}
-	r.token = s.receipts.Issue(now, len(r.heads))
-	for i, head := range r.heads {
+	r.token = s.receipts.Issue(now, len(heads))
+	for i, head := range heads {
 		head.joint.Receipt = plan.Receipt{Token: r.token.Token, Number: i}
 	}
 	if r.token.BeginsSeries {
@@ -64,15 +72,22 @@ func (a *applier) newJointRequest(batch []*Write) (*jointRequest, error) {
 	return r, nil
 }
 
-func (r *jointRequest) statements() []engine.Statement {
+func (r *trackedRequest) forPlan() plan.Request {
 	if r == nil {
-		return nil
+		return plan.Request{}
 	}
-	return r.cleanup.Statements
+	return plan.Request{Token: r.token.Token, Extra: r.cleanup.Statements}
+}
+
+func (r *trackedRequest) receiptOf(w *Write) plan.Receipt {
+	if isJoint(w) {
+		return w.joint.Receipt
+	}
+	return plan.Receipt{Token: r.token.Token}
 }
 
 // end lets the request's tokens be deleted, unless they may still have to show an outcome.
-func (r *jointRequest) end() {
+func (r *trackedRequest) end() {
 	if r != nil && r.token.Token != "" && !r.isUnanswered {
 		r.s.receipts.Answered(r.token)
 	}
@@ -80,15 +95,15 @@ func (r *jointRequest) end() {
 
 var errDuplicated = errors.New("an earlier copy of the request has reached the database")
 
-// sendJoints is [applier.send] for a plan that may have joint writes. It records each joint's attempt.
-func (a *applier) sendJoints(r *jointRequest, p *plan.Plan, first *Write, local *localSend) error {
+// sendTracked calls send, which sends a transaction that begins with p. It records the attempt of each tracked write.
+func (a *applier) sendTracked(r *trackedRequest, p *plan.Plan, send func() error) error {
 	if r == nil {
-		return a.send(p, first, local)
+		return send()
 	}
-	for _, head := range r.heads {
-		head.joint.attempts.begin(head.joint.Receipt)
+	for _, w := range r.writes {
+		w.attempts.begin(r.receiptOf(w))
 	}
-	err := a.send(p, first, local)
+	err := send()
 	if p.RefusedAtReceipt(err) {
 		if stored, readErr := a.readReceipts([]string{r.token.Token}); readErr != nil || stored[r.token.Token] {
 			err = &engine.Error{Op: "exec", Outcome: engine.Unknown, Err: errDuplicated}
@@ -101,8 +116,8 @@ func (a *applier) sendJoints(r *jointRequest, p *plan.Plan, first *Write, local 
 	if err == nil {
 		r.cleanup.Read(p.ExtraResults)
 	}
-	for _, head := range r.heads {
-		head.joint.attempts.end(head.joint.Receipt, err == nil && head.encoded.Won)
+	for _, w := range r.writes {
+		w.attempts.end(r.receiptOf(w), err == nil && w.encoded.Won)
 	}
 	return err
 }
@@ -154,7 +169,7 @@ func (a *applier) decideJoint(w *Write, reason error, rows versionRows, readErr 
 		head = w.verdict(rows.get(w.encoded.ID))
 	}
 	// A copy of a write that has lost would lose too, so only an earlier copy could have won.
-	noCopyHasWon := w.joint.attempts.areAllKnown() || head == verdictOpen
+	noCopyHasWon := w.attempts.areAllKnown() || head == verdictOpen
 	isNotApplied := !w.encoded.Uncertain || head == verdictLost || lostSwap && noCopyHasWon
 	switch {
 	case head == verdictWon:

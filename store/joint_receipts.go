@@ -7,20 +7,30 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/internal/base/enginectx"
+	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/internal/sql/plan"
 	"github.com/quorate/quorate/internal/sql/query"
 	"github.com/quorate/quorate/store/engine"
 )
 
-// This file learns the outcomes of joint writes whose responses were lost: see joint_receipts.go in package plan.
+// This file ends the requests with a receipt whose responses were lost, before any of their tracked writes is sent again or
+// is reported as not applied: see joint_receipts.go in package plan.
 
-// attempts tracks the requests that have carried a joint write. The copies that [Store.Settle] sends share it, because
-// each must know whether another has won.
+// canWinAgain reports whether a commit's condition may hold again after the commit has won or lost, because its execution
+// has been removed. A token, a random version or an event that must be in the inbox rules that out.
+func (c *Commit) canWinAgain() bool {
+	e := c.Execution
+	isBaseReusable := e.Version == 0 || e.base.token == "" && plan.CountsChanges(e.Version)
+	return isBaseReusable && len(c.Takes)+len(hidden.Of(c).requiredEvents) == 0
+}
+
+// attempts tracks the requests that have carried a joint write, or a commit that can win again. The copies that
+// [Store.Settle] sends share it, because each must know whether another has won.
 type attempts struct {
 	mu     sync.Mutex
 	open   []attempt // the requests whose outcome is not known yet
 	hasWon bool
-	hasGap bool // the outcome of a request can no longer be learned from its receipt
+	hasGap bool // the outcome of a request cannot be learned from its receipt
 }
 
 type attempt struct {
@@ -39,6 +49,21 @@ func (all *attempts) end(r plan.Receipt, hasWon bool) {
 	defer all.mu.Unlock()
 	all.open = slices.DeleteFunc(all.open, func(a attempt) bool { return a.receipt == r })
 	all.hasWon = all.hasWon || hasWon
+}
+
+// endUnclear ends an attempt that may have won. Only a joint leaves a mark if it loses.
+func (all *attempts) endUnclear(r plan.Receipt) {
+	all.mu.Lock()
+	defer all.mu.Unlock()
+	all.open = slices.DeleteFunc(all.open, func(a attempt) bool { return a.receipt == r })
+	all.hasGap = true
+}
+
+// closeGap records that the execution's row has shown that none of the ended attempts has won.
+func (all *attempts) closeGap() {
+	all.mu.Lock()
+	defer all.mu.Unlock()
+	all.hasGap = false
 }
 
 // toLookUp returns the receipts of the open requests. It gives up on a request that has none, or whose tokens may have expired.
@@ -68,20 +93,26 @@ func (all *attempts) areAllKnown() bool {
 	return !all.hasGap
 }
 
-// needsSettling reports whether an earlier request has applied a joint write, or may have.
+// needsSettling reports whether an earlier request has applied a tracked write, or is still open.
 func needsSettling(w *Write) bool {
-	if w.joint == nil {
+	if !isTracked(w) {
 		return false
 	}
-	all := w.joint.attempts
+	all := w.attempts
 	all.mu.Lock()
 	defer all.mu.Unlock()
 	return all.hasWon || len(all.open) > 0
 }
 
-// settleJoints finds out what the earlier requests did to the joint writes of a batch. It reports those that were
+// mayHaveWonUnmarked reports whether a plain commit was part of a request that may have been applied. Only its row can show
+// whether it has won.
+func mayHaveWonUnmarked(w *Write) bool {
+	return isTracked(w) && !isJoint(w) && !w.attempts.areAllKnown()
+}
+
+// settleAttempts finds out what the earlier requests did to the tracked writes of a batch. It reports those that were
 // applied, and returns the other writes. It keeps trying until the time is up, and only then reports unknown outcomes.
-func (a *applier) settleJoints(batch []*Write) (rest []*Write) {
+func (a *applier) settleAttempts(batch []*Write) (rest []*Write) {
 	if !slices.ContainsFunc(batch, needsSettling) {
 		return batch
 	}
@@ -94,7 +125,7 @@ func (a *applier) settleJoints(batch []*Write) (rest []*Write) {
 		switch {
 		case !slices.Contains(unsettled, w):
 			rest = append(rest, w)
-		case w.joint.attempts.isApplied():
+		case w.attempts.isApplied():
 			a.s.counters.recovered.Add(1)
 			a.reportApplied(w)
 		case err != nil:
@@ -102,19 +133,19 @@ func (a *applier) settleJoints(batch []*Write) (rest []*Write) {
 			a.reportUnknown(w, UnknownError{}, err)
 		default:
 			// Another caller may yet send a copy of a write that is being settled.
-			w.encoded.Uncertain = w.isSettleCopy || !w.joint.attempts.areAllKnown()
+			w.encoded.Uncertain = w.isSettleCopy || !w.attempts.areAllKnown()
 			rest = append(rest, w)
 		}
 	}
 	return rest
 }
 
-// closeAttempts ends the open attempts of some joint writes. It voids the requests that have not been applied.
-func (a *applier) closeAttempts(heads []*Write) error {
-	receipts := make([][]plan.Receipt, len(heads))
+// closeAttempts ends the open attempts of some writes. It voids the requests that have not been applied.
+func (a *applier) closeAttempts(writes []*Write) error {
+	receipts := make([][]plan.Receipt, len(writes))
 	var requests []string
-	for i, w := range heads {
-		receipts[i] = w.joint.attempts.toLookUp()
+	for i, w := range writes {
+		receipts[i] = w.attempts.toLookUp()
 		for _, r := range receipts[i] {
 			requests = append(requests, r.Token)
 		}
@@ -134,9 +165,13 @@ func (a *applier) closeAttempts(heads []*Write) error {
 			return err
 		}
 	}
-	for i, w := range heads {
+	for i, w := range writes {
 		for _, r := range receipts[i] {
-			w.joint.attempts.end(r, stored[r.Applied()] && !stored[r.Mark()])
+			if isApplied := stored[r.Applied()]; isApplied && !isJoint(w) {
+				w.attempts.endUnclear(r)
+			} else {
+				w.attempts.end(r, isApplied && !stored[r.Mark()])
+			}
 		}
 	}
 	return nil

@@ -23,7 +23,7 @@ func (a *applier) decideByReadBack(batch []*Write, reason error) {
 // of readBack.
 func (a *applier) decideFromRows(batch []*Write, reason error, rows versionRows, readErr error) {
 	var toResend, creations []*Write
-	for _, w := range a.settleJoints(batch) {
+	for _, w := range a.settleAttempts(batch) {
 		if w.joint != nil {
 			a.decideJoint(w, reason, rows, readErr)
 			continue
@@ -42,6 +42,9 @@ func (a *applier) decideFromRows(batch []*Write, reason error, rows versionRows,
 			a.s.counters.recovered.Add(1)
 			a.reportApplied(w)
 		case reportConflict:
+			if isTracked(w) {
+				w.attempts.closeGap()
+			}
 			if w.mayHaveLostToExpired(row) {
 				creations = append(creations, w)
 			} else {

@@ -135,10 +135,11 @@ func (w *Write) Unknown(err error) *UnknownError {
 }
 
 // cloneForResend returns a copy of a commit that is marked as Uncertain. The original request may still be running
-// and storing its results in w, so the copy shares only immutable data.
+// and storing its results in w, so the copy shares only immutable data, and the attempts.
 func (w *Write) cloneForResend() *Write {
 	second := &Write{encoded: cloneCommit(&w.encoded), size: w.size, state: w.state, isSettleCopy: true, reloadsAfterConflict: w.reloadsAfterConflict}
 	second.encoded.Uncertain = true
+	second.attempts = w.attempts
 	second.successorTokens.Store(w.successorTokens.Load())
 	if w.joint != nil {
 		second.joint = w.joint.cloneFor(&second.encoded)

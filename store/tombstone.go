@@ -14,8 +14,13 @@ import (
 
 var (
 	errPossiblyDeleted = errors.New("the execution may have been created and deleted since")
-	errTooOldToResend  = errors.New("the creation is too old to be resent, because the execution may have been deleted since")
+	errUnsafeToResend  = errors.New("the commit cannot be resent, because it may have been applied, and the execution deleted since")
 )
+
+// isUnsafeToResend reports whether nothing would keep w from being applied a second time.
+func (s *Store) isUnsafeToResend(w *Write) bool {
+	return mayHaveWonUnmarked(w) || s.isTooOldToResend(w)
+}
 
 // isTooOldToResend reports whether w may bring back an execution whose tombstone has expired.
 func (s *Store) isTooOldToResend(w *Write) bool {

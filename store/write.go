@@ -43,6 +43,7 @@ type Write struct {
 	settledState *Execution
 	victim       *cleanup.Victim // what a deletion removes, or nil
 	joint        *joint          // set in the head of a joint write
+	attempts     *attempts       // nil unless the write's requests need a receipt
 	// successorTokens holds the tokens of the later commits in this commit's chain: see chain.go.
 	successorTokens atomic.Pointer[[]string]
 }
@@ -103,12 +104,8 @@ func (s *Store) PrepareCommit(c *Commit) (*Write, error) {
 	if e.Version == 0 {
 		now = s.versions.creationTime(e.ID, now)
 	}
-	// The three structs share one allocation.
-	all := &struct {
-		w     Write
-		r     plan.Commit
-		state Execution
-	}{state: *e}
+	all := newCommitMemory(c.canWinAgain() && plan.NeedsSendTokens(&s.traits))
+	all.state = *e
 	w, r := &all.w, &all.r
 	w.state = &all.state
 	w.state.base.expires = expiryMicros(e.ExpiresAt) // In advance, this call would keep Next from being inlined.
@@ -150,6 +147,27 @@ func (s *Store) PrepareCommit(c *Commit) (*Write, error) {
 	}
 	w.size = int32(min(size, math.MaxInt32))
 	return w, nil
+}
+
+// commitMemory lets the structs of a commit share one allocation.
+type commitMemory struct {
+	w     Write
+	r     plan.Commit
+	state Execution
+}
+
+func newCommitMemory(tracksAttempts bool) *commitMemory {
+	if !tracksAttempts {
+		return new(commitMemory)
+	}
+	all := new(struct {
+		commitMemory
+		attempts  attempts
+		firstOpen [1]attempt
+	})
+	all.attempts.open = all.firstOpen[:0]
+	all.w.attempts = &all.attempts
+	return &all.commitMemory
 }
 
 // stateSize estimates what a commit adds to a request without its side effects. Here and in other writes, the constant

@@ -151,6 +151,7 @@ var batchCases = []storeCase{
 			id := fmt.Sprint(i)
 			ops[i] = op{commit: full(execution(id), id)}
 		}
+		ops[5].commit = full(e.create("5").Execution(), "5")
 		ops[5].commit.Emits[0].Event.Data = object(`{"the":"poison"}`)
 		e.tap.playAlways(poisonous("poison"))
 		e.tap.play(requestLost)
@@ -162,7 +163,7 @@ var batchCases = []storeCase{
 				continue
 			}
 			// Its first copy may still arrive, for all that is known.
-			e.wantUnknown(r.err, "5", 0)
+			e.wantUnknown(r.err, "5", 1)
 		}
 		if n := e.count("outbox"); n != 14 {
 			e.Errorf("%d rows in the outbox, want 14", n)

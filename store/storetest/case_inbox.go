@@ -49,7 +49,7 @@ var inboxCases = []storeCase{
 		e.wantErr(e.st.Delete(e.ctx, &store.Execution{ID: "x", Version: 1}), store.ErrNotFound) // it is not there yet
 		sendAll()
 		e.inbox(store.InboxQuery{}, 4)
-		e.create("y")
+		e.saveForeign("y", `"status":"RUNNING"`)
 		e.saveForeign("x", `"status":"RUNNING"`)
 		e.must(e.st.Delete(e.ctx, e.load("x")))
 		e.inbox(store.InboxQuery{}, 2)

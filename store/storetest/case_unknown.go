@@ -39,7 +39,13 @@ var unknownCases = []storeCase{
 		e.settles(2, requestLost, unavailable)
 	}},
 	{promise: "applied first and refused for now after that: committed, once", run: func(e *env) {
-		e.settles(2, answerLost, unavailable)
+		x := e.create("x").Execution()
+		e.tap.play(answerLost, unavailable)
+		e.ok(e.Commit(e.ctx, full(x, "a")))
+		if left := e.tap.unplayed(); left != 0 {
+			e.Errorf("%d faults had no turn", left)
+		}
+		e.wantOutbox("a-1", "a-2")
 	}},
 	{promise: "not applied, and a rival wins meanwhile: a conflict that leaves nothing", run: func(e *env) {
 		rival := e.rival()

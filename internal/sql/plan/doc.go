@@ -17,7 +17,8 @@
 //
 // In every form, the second copy of a request has no effect, so a request whose response was lost can be resent.
 // A commit simply loses to its first copy. send_tokens.go protects events, which leave no row once they are handled.
-// tombstone.go protects a creation whose row has been deleted, and application.go the application's statements.
+// joint_receipts.go and tombstone.go protect a creation whose row has been deleted, and application.go the
+// application's statements.
 //
 // The methods of [Plan] work in three phases. Those named add… collect the rows of each statement, emit… turn the rows
 // into statements, and read… interpret the results.

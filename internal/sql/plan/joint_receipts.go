@@ -11,7 +11,8 @@ import (
 )
 
 // An execution's row shows only its last two commits, so on a busy one it cannot tell what became of a request whose
-// response was lost. A request with joints therefore leaves tokens in quorate_sent:
+// response was lost. And once an execution is removed, nothing keeps a late copy of its creation from winning again.
+// A request with joints, or with a commit that could win again, therefore leaves tokens in quorate_sent:
 //
 //   - Its own token. The request aborts if that exists, so only its first copy can take effect.
 //   - A token that says that the request was applied.
@@ -20,10 +21,10 @@ import (
 // After a lost response, the sender reads those tokens. If the request's own token is missing, the sender stores it, and
 // reads again. No copy can then be applied any more, and the tokens show which joints won.
 
-// Receipt is the place of one joint in one request.
+// Receipt is the place of one write in one request.
 type Receipt struct {
 	Token  string // of the request
-	Number int    // of the joint
+	Number int    // of the write, if that is a joint
 }
 
 // Mark returns the token that is stored if the joint loses.
@@ -41,11 +42,11 @@ var (
 )
 
 // emitReceipt must come first, so that a second copy of the request fails there, and not as a conflict.
-func (p *Plan) emitReceipt() {
-	if len(p.joints) == 0 || p.joints[0].Receipt.Token == "" {
+func (p *Plan) emitReceipt(token string) {
+	if token == "" {
 		return
 	}
-	r := p.joints[0].Receipt
+	r := Receipt{Token: token}
 	p.Statements = append(p.Statements, engine.Statement{Name: storeReceipt.name, Rows: 2, SQL: storeReceipt.sql(2), Args: []engine.Value{engine.Text(r.Token), engine.Text(r.Applied())}})
 }
 
@@ -59,7 +60,7 @@ const (
 	// SeriesJoints is how many joints share the prefix of their tokens, which bounds the work of deleting them.
 	SeriesJoints = 512
 	// duplicateDelay is how long a settled request's token still stops a copy that a proxy has delayed.
-	duplicateDelay = 30 * time.Second
+	duplicateDelay = sentLife
 	// receiptExpiry is when any process may delete a token. It exceeds [ResendLife] by more than a clock is usually wrong.
 	receiptExpiry = 48 * time.Hour
 )
@@ -92,7 +93,7 @@ type IssuedToken struct {
 	series *series
 }
 
-// Issue returns the token for a request with that many joints. now is the wall-clock time.
+// Issue returns the token for a request with that many joints. A request without any counts as one. now is the wall-clock time.
 func (r *Receipts) Issue(now time.Time, joints int) IssuedToken {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -110,7 +111,7 @@ func (r *Receipts) Issue(now time.Time, joints int) IssuedToken {
 	}
 	t.series = r.current
 	t.Token = t.series.prefix + strconv.FormatInt(int64(0x1000+t.series.joints), 16) // All have the same length.
-	t.series.joints += joints
+	t.series.joints += max(1, joints)
 	t.series.unanswered++
 	return t
 }

@@ -104,7 +104,7 @@ var (
 // Plan is a batch of writes as one transaction.
 type Plan struct {
 	Statements []engine.Statement
-	// ExtraResults are those of the extra statements that were passed to [Build]. [Plan.Read] sets them.
+	// ExtraResults are those of [Request.Extra]. [Plan.Read] sets them.
 	ExtraResults []engine.Result
 
 	form         *form
@@ -139,10 +139,17 @@ type swap struct {
 	checksItself bool // the statement needs no other for that
 }
 
+// Request is what a transaction has beside its writes. It may be zero.
+type Request struct {
+	// Token is that of the request's receipt: see joint_receipts.go.
+	Token string
+	// Extra runs after the writes, and before the statements of the application.
+	Extra []engine.Statement
+}
+
 // Build returns the plan for a batch, which must not have two writes for one execution. traceMax is the number of
-// steps to keep in a trace, or 0 for all. If conditional is true, Build does not use an optimistic form. The extra
-// statements run after the writes, and before the statements of the application.
-func Build(writes []*Write, traits *engine.Traits, traceMax int, conditional bool, extra ...engine.Statement) *Plan {
+// steps to keep in a trace, or 0 for all. If conditional is true, Build does not use an optimistic form.
+func Build(writes []*Write, traits *engine.Traits, traceMax int, conditional bool, r Request) *Plan {
 	p := &Plan{traits: traits, form: &sqliteOptimistic}
 	writes = p.expandJoints(writes)
 	p.writes = writes
@@ -226,7 +233,7 @@ func Build(writes []*Write, traits *engine.Traits, traceMax int, conditional boo
 		}
 	}
 	p.addUnstored()
-	p.emitReceipt()
+	p.emitReceipt(r.Token)
 	p.emitAbsentKeys(false /* isAfterSwaps */)
 	p.emitKeyReleases()
 	switch p.form {
@@ -246,8 +253,8 @@ func Build(writes []*Write, traits *engine.Traits, traceMax int, conditional boo
 	p.emitClaims()
 	p.emit(requireUndeleted)
 	p.emitGuard()
-	p.extraFrom, p.extraTo = len(p.Statements), len(p.Statements)+len(extra)
-	p.Statements = append(p.Statements, extra...)
+	p.extraFrom, p.extraTo = len(p.Statements), len(p.Statements)+len(r.Extra)
+	p.Statements = append(p.Statements, r.Extra...)
 	p.emitApplication()
 	return p
 }

@@ -58,7 +58,7 @@ func TestAppendsFollowTheLastRowOfTheirOwnStream(t *testing.T) {
 		}
 		traits := eng.Traits()
 		traits.RowsPerStatement = rows
-		p := plan.Build(writes, &traits, 0, false)
+		p := plan.Build(writes, &traits, 0, false, plan.Request{})
 		results, err := eng.Exec(t.Context(), p.Statements)
 		if err != nil || !p.Read(results) {
 			t.Fatal(results, err)

@@ -15,7 +15,9 @@ import (
 //   - The token ends with a part that is unique to the deletion. Its sender thus learns whether it was the one that
 //     removed the execution, even if the request arrived twice.
 //   - For a young execution, the token begins with a tombstone, which identifies the creation. A creation that is resent
-//     after a lost response is refused if its tombstone exists, because it would bring the execution back.
+//     after a lost response is refused if its tombstone exists, because it would bring the execution back. A first
+//     request cannot check that, because the id's previous execution may have been created in the same millisecond.
+//     Its receipt protects it instead: see joint_receipts.go.
 //
 // The tokens sort by the time at which they expire. Later deletions remove the expired ones, so no fleet is needed.
 

@@ -10,7 +10,7 @@ import (
 )
 
 func TestTopics(t *testing.T) {
-	build := func(writes ...*plan.Write) *plan.Plan { return plan.Build(writes, &traits, 10, false) }
+	build := func(writes ...*plan.Write) *plan.Plan { return plan.Build(writes, &traits, 10, false, plan.Request{}) }
 	a, b := plan.Send{Definition: "order", ID: "a"}, plan.Send{Definition: "order", ID: "b"}
 	sending := func(sends ...plan.Send) *plan.Write {
 		return &plan.Write{Kind: plan.KindSend, Plain: &plan.Plain{Sends: sends}}

@@ -29,16 +29,26 @@ func CheckKnown(text string, t reflect.Type) error {
 	return fmt.Errorf("the value does not fit %s, which has none of its fields: %.300s; declare one of them in the type", t, strings.Join(c.lostPaths(), ", "))
 }
 
-// guessRenamed returns an error if the struct has none of the object's fields, or a lost value suits a new field.
+// guessRenamed returns an error if decoding the object drops data that may belong in another field of the struct.
 func (c fields) guessRenamed(root reflect.Type) error {
-	added := c.paths(c.suitsLost)
-	if c.found == 0 && !slices.ContainsFunc(c.absent, c.wasLeftOut) {
-		added = c.paths(func(f *jsontype.Field) bool { return !f.IsNew })
-	}
-	if len(c.lost) == 0 || len(added) == 0 {
+	if len(c.lost) == 0 {
 		return nil
 	}
-	return newRenamedError(root, c.lostPaths(), added)
+	newNames := c.possibleNewNames()
+	if len(newNames) == 0 {
+		return nil
+	}
+	return newRenamedError(root, c.lostPaths(), newNames)
+}
+
+// possibleNewNames returns the paths of the fields to which a lost field may have been renamed. Those are the new fields
+// that would take a lost value. If the object's writer and the struct share no field, they are all fields without [NewTag].
+func (c fields) possibleNewNames() []string {
+	sharesField := c.found > 0 || slices.ContainsFunc(c.absent, c.wasLeftOut)
+	if sharesField {
+		return c.paths(c.suitsLost)
+	}
+	return c.paths(func(f *jsontype.Field) bool { return !f.IsNew })
 }
 
 // suitsLost reports whether an absent field is new, and would take one of the lost values.

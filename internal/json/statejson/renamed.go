@@ -6,6 +6,7 @@ import (
 	"iter"
 	"maps"
 	"reflect"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -54,6 +55,26 @@ func newRenamedError(of reflect.Type, dropped, added []string) error {
 	return &RenamedError{Fields: "it has " + list(dropped) + " but no " + list(added) + ":", of: of}
 }
 
+// FieldsIn returns [RenamedError.Fields] without its colon, and the dropped fields, from a stored error that
+// includes a [*RenamedError]. Both are empty for any other error.
+func FieldsIn(text string) (fields string, dropped []string) {
+	match := storedFields.FindStringSubmatch(text)
+	if match == nil {
+		return "", nil
+	}
+	return match[1], SplitFields(match[2])
+}
+
+var storedFields = regexp.MustCompile(`.*(it has (.+?) but no .+?): .* would drop stored data`)
+
+// SplitFields returns the paths in a list that commas separate.
+func SplitFields(list string) (paths []string) {
+	for path := range strings.SplitSeq(list, ",") {
+		paths = append(paths, strings.TrimSpace(path))
+	}
+	return paths
+}
+
 func (e *RenamedError) Error() string {
 	text := fmt.Sprintf("%s %.100s would drop stored data; if a field was renamed or moved, restore it; "+
 		"if not, tag each new field with %s", e.Fields, e.of, NewTag)
@@ -64,7 +85,10 @@ func (e *RenamedError) Error() string {
 }
 
 // CheckRenamed returns a [*RenamedError] if decoding text into t drops data, and t has a field that the writer's type
-// lacked. The two may be anywhere in the value. Parts whose writer is unknown are left to [fields.guessRenamed].
+// lacked. The two may be anywhere in the value.
+//
+// A part that the writer has only passed on, such as a json.RawMessage, is accepted until it has had a reader. From then on
+// it is left to [fields.guessRenamed], like a text whose writer is unknown.
 func CheckRenamed(text string, t reflect.Type, from Origin) error {
 	root := formOfText(text, t)
 	if isFlatAndKnown(text, root.Deref()) {
@@ -72,6 +96,9 @@ func CheckRenamed(text string, t reflect.Type, from Origin) error {
 	}
 	var dropped, added []string
 	for object, p := range structs(text, t) {
+		if from.Shape.passesOn(p) && from.Declared == nil && !from.IsForeign {
+			continue
+		}
 		c := compareFields(object, p, from)
 		if from.Shape.describes(p) && !from.IsForeign {
 			dropped = append(dropped, c.lostPaths()...)
@@ -133,7 +160,7 @@ func Declared(text string, t reflect.Type, shape Shape) []string {
 	exact := true
 	for object, p := range structs(text, t) {
 		c := compareFields(object, p, Origin{Shape: shape})
-		exact = exact && len(c.lost) == 0 && !slices.ContainsFunc(c.absent, c.isNew)
+		exact = exact && !shape.passesOn(p) && len(c.lost) == 0 && !slices.ContainsFunc(c.absent, c.isNew)
 		for _, f := range p.t.Members {
 			paths[p.prefix+f.Name] = true
 		}

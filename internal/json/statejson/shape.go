@@ -115,6 +115,9 @@ func (s Shape) describes(p place) bool {
 	return s != ""
 }
 
+// passesOn reports whether the shape's type held the objects at a place without knowing their fields.
+func (s Shape) passesOn(p place) bool { return s != "" && !s.describes(p) }
+
 // lacked returns the paths of the fields below p that the shape's type did not have in its optional structs. A text
 // cannot show those where it has a nil pointer or an empty list.
 func (s Shape) lacked(p place, outer []*jsontype.Type) (paths []string) {

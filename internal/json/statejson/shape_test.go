@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"errors"
 	"reflect"
+	"slices"
 	"strings"
 	"testing"
 
@@ -187,14 +188,35 @@ func TestShapeOfRelease013(t *testing.T) {
 	}
 }
 
-func TestPartOfAnUnknownWriterIsJudgedByItsValues(t *testing.T) {
-	type envelope[T any] struct{ Data T }
-	stored := envelope[json.RawMessage]{json.RawMessage(`{"To":"ann","currency":"NOK"}`)}
-	if err := checkAs[envelope[lineWithAmount]](t, stored); err != nil {
-		t.Errorf("a text beside a missing number: %v", err)
+type envelopeOf[T any] struct{ Data T }
+
+func TestPartOfAnUnknownWriterIsAccepted(t *testing.T) {
+	type reader = envelopeOf[struct{ To, Unit string }]
+	foreign := map[string]any{"To": "ann", "currency": "NOK"}
+	text, _ := json.Marshal(foreign)
+	for name, err := range map[string]error{
+		"raw JSON":           checkAs[reader](t, envelopeOf[json.RawMessage]{text}),
+		"a map":              checkAs[reader](t, envelopeOf[map[string]any]{foreign}),
+		"an interface":       checkAs[reader](t, envelopeOf[any]{foreign}),
+		"a list":             checkAs[envelopeOf[[]struct{ To, Unit string }]](t, envelopeOf[[]json.RawMessage]{[]json.RawMessage{text}}),
+		"no field in common": checkAs[envelopeOf[struct{ Unit string }]](t, envelopeOf[json.RawMessage]{text}),
+	} {
+		if err != nil {
+			t.Errorf("%s: %v", name, err)
+		}
 	}
-	if checkAs[envelope[struct{ To, Unit string }]](t, stored) == nil {
-		t.Error("a text beside a missing text passes")
+}
+
+func TestPartOfAnUnknownWriterIsComparedWithItsFirstReader(t *testing.T) {
+	const text = `{"Data":{"To":"ann","Currency":"NOK"}}`
+	first := reflect.TypeFor[envelopeOf[struct{ To, Currency string }]]()
+	shape := ShapeOf(reflect.TypeFor[envelopeOf[json.RawMessage]]())
+	from := Origin{Shape: shape, Declared: Declared(text, first, shape)}
+	if err := CheckRenamed(text, first, from); err != nil {
+		t.Errorf("the same reader: %v", err)
+	}
+	if CheckRenamed(text, reflect.TypeFor[envelopeOf[struct{ To, Unit string }]](), from) == nil {
+		t.Error("the rename passes")
 	}
 }
 
@@ -230,6 +252,23 @@ func FuzzShape(f *testing.F) {
 		}
 		if err := checkAs[linesInTree[lineWithCents]](t, value); err != nil {
 			t.Errorf("a field cannot be removed from %s: %v", written, err)
+		}
+	})
+}
+
+// The fields are read back from the stored text of the error, whatever precedes it.
+func FuzzFieldsIn(f *testing.F) {
+	f.Add("")
+	f.Add(`step "it has a but no b": `)
+	f.Add("an earlier attempt\n")
+	refusal := newRenamedError(reflect.TypeFor[lineWithCents](), []string{"Line.Fee", "Amount"}, []string{"Cents"}).Error()
+	f.Fuzz(func(t *testing.T, before string) {
+		if fields, _ := FieldsIn(before); fields != "" {
+			return // It is a refusal itself.
+		}
+		fields, dropped := FieldsIn(before + refusal)
+		if fields != "it has Amount, Line.Fee but no Cents" || !slices.Equal(dropped, []string{"Amount", "Line.Fee"}) {
+			t.Errorf("got %q and %q", fields, dropped)
 		}
 	})
 }

@@ -43,7 +43,7 @@ var commands = []command{
 	{name: "top", does: "status, refreshed until you press q", run: top,
 		more: "The rate of events sent includes timers and messages.\nIf the output is not a terminal, it prints once."},
 	{name: "jobs", args: "[WORDS...]", does: "list jobs and runs; act on them with -retry, -cancel, -delete, -rerun", max: many, run: jobs,
-		flags: strings.Join(joblist.FilterFlags(), " ") + " limit retry cancel delete rerun rate raw yes",
+		flags: strings.Join(joblist.FilterFlags(), " ") + " limit retry accept-loss cancel delete rerun rate raw yes",
 		more: "  quorate jobs -state parked,failed -since 30m refused\n" +
 			"  quorate jobs -state parked,failed -since 30m refused -retry\n\n" +
 			"Each word must occur in the id, the definition, an error or the input, or be a label.\n" +
@@ -52,6 +52,7 @@ var commands = []command{
 			"An action applies to every matching job. It counts the jobs, asks for confirmation, and\n" +
 			"reports the jobs that it leaves out.\n" +
 			"-retry runs scheduled jobs now if -state or -id names them.\n" +
+			"-accept-loss finds up to 5,000 waiting workflow runs at a time. Repeat it for the rest.\n" +
 			"-rerun enqueues a new job with the same input for each cancelled or finished job.\n" +
 			"-cancel prints the -rerun command that brings the cancelled jobs back."},
 	{name: "list", does: "executions, by any combination of filters", flags: filters + " key by limit newest", run: list,

@@ -11,7 +11,7 @@ import (
 
 // The test starts from the flags that the command accepts, so it also finds a filter that bypasses joblist's list.
 func TestEveryJobFilterIsSuggestedAndAudited(t *testing.T) {
-	notFilters := []string{"limit", "retry", "cancel", "delete", "rerun", "rate", "raw", "yes"}
+	notFilters := []string{"limit", "retry", "accept-loss", "cancel", "delete", "rerun", "rate", "raw", "yes"}
 	values := map[string]string{"state": "parked", "since": "30m", "label": "tenant=acme"}
 	jobsCommand := commands[slices.IndexFunc(commands, func(k command) bool { return k.name == "jobs" })]
 	tested := 0

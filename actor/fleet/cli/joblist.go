@@ -31,6 +31,8 @@ func jobs(c *call) error {
 	defer c.nameUnlistedTicks()
 	c.hintAtFlags()
 	switch {
+	case c.acceptedLoss != "" && !c.retries:
+		return usageError("-accept-loss needs -retry")
 	case len(c.verbs()) > 0:
 		return c.changeJobs()
 	case c.rate > 0, c.yes:

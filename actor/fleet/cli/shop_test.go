@@ -171,7 +171,7 @@ func (s *shop) matches(what, text string, want []string) string {
 	return text
 }
 
-var hiddenField = regexp.MustCompile(`<input type="hidden" name="(\w+)" value="([^"]*)">`)
+var hiddenField = regexp.MustCompile(`<input type="hidden" name="([\w-]+)" value="([^"]*)">`)
 
 // browse gets a view, or posts a form and follows where that leads. The patterns are for the page's text.
 func (s *shop) browse(query string, want ...string) (page string) {

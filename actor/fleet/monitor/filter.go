@@ -53,6 +53,7 @@ func (r *request) checkForm(d *deed) error {
 		switch {
 		case name == "do" || name == "sure" || name == "most":
 		case name == "counted" && (d.thing == "execution" || slices.Contains(listDeeds, *d)):
+		case name == "accept-loss" && d.Do == "retry-list":
 		case isInput && len(r.values[name]) == 1:
 		case !slices.Contains(known, name):
 			return badRequest("The field “%s” does not apply here. Nothing was changed.", name)

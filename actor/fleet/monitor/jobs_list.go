@@ -116,10 +116,11 @@ func (r *request) listJobs(w http.ResponseWriter) error {
 	}
 	l := listOfJobs{Page: page, Definitions: slices.Sorted(maps.Keys(census))}
 	var stranded joblist.Stranded
-	for _, row := range page.Rows {
-		if err := stranded.Mark(r.Context(), r.h.fleet.Store().Sync(), &row); err != nil {
+	for i := range page.Rows {
+		if err := stranded.Mark(r.Context(), r.h.fleet.Store().Sync(), &page.Rows[i]); err != nil {
 			return err
 		}
+		row := page.Rows[i]
 		row.ParkedLabels = r.visible(row.Definition, row.ParkedLabels)
 		l.Items = append(l.Items, jobItem{row})
 	}

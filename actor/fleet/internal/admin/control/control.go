@@ -15,6 +15,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"time"
 
 	"github.com/quorate/quorate/actor"
@@ -27,6 +28,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/rules/lifecycle"
 	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/internal/base/retry"
+	"github.com/quorate/quorate/internal/json/statejson"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/coordination"
 )
@@ -39,6 +41,21 @@ type Operator struct {
 	// AcceptsValues makes a replay accept the stored values that its events have refused. It is only for work that an
 	// operator has named by its id or number.
 	AcceptsValues bool
+	// AcceptsLossOf makes a replay accept the refused values that drop no other fields than these.
+	AcceptsLossOf []string
+}
+
+// Accepts reports whether the text of an error is about a refused value that a replay accepts.
+func (o Operator) Accepts(reason string) bool {
+	if !record.IsRefusal(reason) {
+		return false
+	}
+	if o.AcceptsValues {
+		return true
+	}
+	_, dropped := statejson.FieldsIn(reason)
+	isUnnamed := func(field string) bool { return !slices.Contains(o.AcceptsLossOf, field) }
+	return len(dropped) > 0 && !slices.ContainsFunc(dropped, isUnnamed)
 }
 
 // Terminate ends an execution at once, even if it cannot be read.

@@ -64,7 +64,7 @@ func (o Operator) ReplayAndReport(ctx context.Context, seqs []int64, refused Ref
 // acceptedAmong returns the subset of seqs whose parked events have refused a value that the replay accepts.
 func (o Operator) acceptedAmong(parked []store.InboxEntry, seqs []int64) (accepted []int64) {
 	for _, e := range parked {
-		if o.AcceptsValues && record.IsRefusal(e.Error) && slices.Contains(seqs, e.Seq) {
+		if o.Accepts(e.Error) && slices.Contains(seqs, e.Seq) {
 			accepted = append(accepted, e.Seq)
 		}
 	}
@@ -73,8 +73,8 @@ func (o Operator) acceptedAmong(parked []store.InboxEntry, seqs []int64) (accept
 
 // acceptValues lets the events that wait for another type use their stored values.
 func (o Operator) acceptValues(ctx context.Context, waiting []store.InboxEntry) error {
-	refused := slices.DeleteFunc(slices.Clone(waiting), func(e store.InboxEntry) bool { return record.RefusedValue(&e) == "" })
-	if !o.AcceptsValues || len(refused) == 0 {
+	refused := slices.DeleteFunc(slices.Clone(waiting), func(e store.InboxEntry) bool { return !o.Accepts(record.RefusedValue(&e)) })
+	if len(refused) == 0 {
 		return nil
 	}
 	return overtime.Write(ctx, func() (failure error) {

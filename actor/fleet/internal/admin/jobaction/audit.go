@@ -49,9 +49,12 @@ func (a Action) noteCancellation(ctx context.Context, c tables.Cancellation) (id
 	return id, nil
 }
 
-// target describes the action's filters and rate for the audit log.
+// target describes the action's filters and options for the audit log.
 func (a Action) target() string {
 	parts := append([]string{"jobs"}, a.Query.AuditFilters()...)
+	if fields := a.Mender.AcceptsLossOf; len(fields) > 0 {
+		parts = append(parts, fmt.Sprintf("accept-loss %q", strings.Join(fields, ",")))
+	}
 	if a.Rate > 0 {
 		parts = append(parts, fmt.Sprintf(`rate "%.4g/s"`, a.Rate))
 	}

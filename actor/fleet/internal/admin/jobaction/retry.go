@@ -38,22 +38,6 @@ func (w *work) isForOtherPass(job joblist.Row) bool {
 	return its != w.pass
 }
 
-// markStranded finds out which of the selected runs wait for a value, if the action would accept it.
-func (w *work) markStranded(ctx context.Context, groups []joblist.Group) error {
-	for _, g := range groups {
-		for i := 0; i < len(g.Selected) && w.Mender.AcceptsValues; i++ {
-			if err := w.stranded.Mark(ctx, w.Mender.Store.Sync(), &g.Selected[i]); err != nil {
-				return err
-			}
-		}
-	}
-	return nil
-}
-
-func (w *work) acceptsValueOf(job joblist.Row) bool {
-	return w.Mender.AcceptsValues && record.IsRefusal(job.AwaitedCode)
-}
-
 func (w *work) planRetries(ctx context.Context, plans []*plan) error {
 	retrier := w.Mender.Retrier(w.began)
 	if err := w.leaveOutObsolete(ctx, plans); err != nil {

@@ -32,7 +32,7 @@ func (s *Subject) hasFailed() bool { return s.x != nil && s.x.Status == store.St
 // stuckEvents returns the events that are parked, or wait for another attempt or for a value that m accepts.
 func (m Mender) stuckEvents(s *Subject) []*store.InboxEntry {
 	return slices.DeleteFunc(slices.Clone(s.events), func(e *store.InboxEntry) bool {
-		isAccepted := m.AcceptsValues && record.RefusedValue(e) != ""
+		isAccepted := m.Accepts(record.RefusedValue(e))
 		return !e.Parked && e.RetryAt.IsZero() && !isAccepted
 	})
 }

@@ -11,7 +11,7 @@ import (
 )
 
 // An operator who retries work by its id, or an event by its number, accepts the value that the event's error has refused.
-// The retry moves that error to the row's earlier errors, and marks it there.
+// So does one who names all of its dropped fields. The retry moves that error to the row's earlier errors, and marks it there.
 
 // AcceptedPrefix is that mark.
 const AcceptedPrefix = "accepted: "

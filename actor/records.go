@@ -30,6 +30,9 @@ import (
 // pointer to nil or delete the entry. A field that you remove from T is preserved too. To remove it from stored records,
 // first tag it with omitzero and clear it in each record.
 //
+// A renamed field counts as one removed and one added field, so it starts from zero. To rename a field in Go, keep its JSON
+// name with a tag. The example of [Records.All] converts a field in all records.
+//
 // For a type with its own JSON methods, the undeclared fields are those that the methods neither read nor write. These
 // methods also run on the store's goroutines, so they must return quickly. If one panics, only its own call fails, with
 // a [*PanicError].

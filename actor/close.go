@@ -39,7 +39,8 @@ func (s *Store) errIfClosing(op string) error {
 //
 // Close waits until ctx ends. If ctx has ended before the call, as after a shutdown signal, it waits for up
 // to 10 s. When Close stops waiting, unsent operations fail with [store.ErrClosed], requests in flight are
-// interrupted, and Close returns a [*CloseError].
+// interrupted, and Close returns a [*CloseError]. The function of an update may then still be running, but its
+// changes are discarded.
 //
 // If the store has set an expiry or watched records, and its first sweep has not finished, Close spends up to a second on it.
 //

@@ -443,7 +443,8 @@ func (c *recordsCase) anotherDefinitionIsLeftAlone() {
 	}
 	wantErr(c, c.invoices.Load(ctx, id), store.ErrNotFound)
 	wantErr(c, c.invoices.Update(ctx, id, mustNotRun), store.ErrNotFound)
-	wantErr(c, c.invoices.Upsert(ctx, id, mustNotRun), store.ErrNotFound)
+	wantErr(c, c.invoices.Upsert(ctx, id, mustNotRun), store.ErrInvalid)
+	wantErr(c, c.s.Transact(ctx, func(tx *Tx) error { return c.invoices.In(tx).Upsert(id, mustNotRun) }), store.ErrInvalid)
 	wantErr(c, c.invoices.Save(ctx, Record[invoice]{ID: id}), store.ErrInvalid)
 	foreign := await(c, RecordsOf[invoice](c.s, "another").Load(ctx, id))
 	wantErr(c, c.invoices.Save(ctx, foreign), store.ErrInvalid)

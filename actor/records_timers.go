@@ -19,7 +19,7 @@ import (
 //
 // fn is the function of a [Records.Update] whose commit also removes the timer, which is c.Fires[0]. So it may run several
 // times, in several processes, and only one run takes effect. To repeat the timer, schedule it again. If fn returns
-// [store.ErrSkip], the timer is removed and the record stays as it was. Scheduling a timer and then skipping fails with
+// [store.ErrSkip], the timer is removed and the record keeps its value. Scheduling a timer and then skipping fails with
 // ErrInvalid, because that timer would be lost.
 //
 // After an error or a panic, the timer stays, and is tried again after pauses that grow to a minute. It holds up no other
@@ -132,19 +132,24 @@ func (t *timerLoop) isReady(timer polling.Timer) bool {
 
 func (t *timerLoop) fire(ctx context.Context, due polling.Timer) *UpdateFuture {
 	timer := store.Timer{ExecutionID: due.ID, Path: t.timers.Name, FireAt: due.FireAt}
-	change := func(c *store.Commit) error {
+	fire := func(tx *Tx) error {
 		value := t.newValue()
-		c.Fires = []store.Timer{timer}
-		err := t.set.change(due.ID, c, value, nil, func() error { return t.fn(value, c) })
-		if !slices.Contains(c.Fires, timer) { // The function has replaced the list.
-			c.Fires = append(c.Fires, timer)
-		}
-		if errors.Is(err, store.ErrSkip) && slices.ContainsFunc(c.Timers, func(op store.TimerOp) bool { return !op.Cancel }) {
-			return &store.InvalidError{Field: "Timers", Reason: "schedules a timer, which ErrSkip would discard; return nil instead"}
-		}
-		return err
+		return t.set.changeIn(tx, due.ID, false /* creates */, value, nil, func(c *store.Commit) error { return t.call(timer, value, c) })
 	}
-	return t.set.s.submitUpdate(ctx, fireOp, changeOf(due.ID, false /* creates */, change), []string{due.ID}, nil)
+	return t.set.s.submitUpdate(ctx, fireOp, fire, []string{due.ID}, nil)
+}
+
+// call calls the application's function, and makes sure that the commit removes the timer.
+func (t *timerLoop) call(timer store.Timer, value any, c *store.Commit) error {
+	c.Fires = []store.Timer{timer}
+	err := t.fn(value, c)
+	if !slices.Contains(c.Fires, timer) { // The function has replaced the list.
+		c.Fires = append(c.Fires, timer)
+	}
+	if errors.Is(err, store.ErrSkip) && slices.ContainsFunc(c.Timers, func(op store.TimerOp) bool { return !op.Cancel }) {
+		return &store.InvalidError{Field: "Timers", Reason: "schedules a timer, which ErrSkip would discard; return nil instead"}
+	}
+	return err
 }
 
 // collect waits a little for some updates, and then handles all that have finished. It returns how many have succeeded.

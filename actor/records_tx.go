@@ -1,10 +1,6 @@
 package actor
 
-import (
-	"errors"
-
-	"github.com/quorate/quorate/store"
-)
+import "github.com/quorate/quorate/store"
 
 // TxRecords is [Records] within a transaction. Its calls take no context and return at once, and each sees the changes
 // that the transaction has made so far. Return their errors from the transaction's function, unless you can handle them,
@@ -27,8 +23,7 @@ func (in TxRecords[T]) Load(id string) (Record[T], error) {
 }
 
 // Update is like [Records.Update], but calls fn at once. If fn returns an error, Update returns it, and leaves the record
-// as it was. [store.ErrSkip] does the same without an error, but the transaction still handles the commit's
-// ProcessedEvent and Fires, since its other changes may depend on them.
+// as it was. [store.ErrSkip] does the same without an error, but still handles the commit's ProcessedEvent and Fires.
 //
 // fn may use the transaction for other records. If it changes its own record that way, the transaction fails with
 // [store.ErrInvalid].
@@ -47,7 +42,7 @@ func (in TxRecords[T]) change(id string, creates bool, fn func(*T, *store.Commit
 		return &store.InvalidError{Field: "fn", Reason: "is nil"}
 	}
 	value := new(T)
-	return in.records.set.changeIn(in.tx, id, creates, value, func(c *store.Commit) error { return fn(value, c) })
+	return in.records.set.changeIn(in.tx, id, creates, value, nil, func(c *store.Commit) error { return fn(value, c) })
 }
 
 // Remove is like [Records.Remove].
@@ -76,32 +71,6 @@ func (rs *recordSet) loadIn(tx *Tx, id string) (*store.Execution, error) {
 		return nil, &store.NotFoundError{ID: id}
 	}
 	return v.state, nil
-}
-
-func (rs *recordSet) changeIn(tx *Tx, id string, creates bool, value any, fn func(*store.Commit) error) error {
-	if err := rs.checkTx(tx); err != nil {
-		return err
-	}
-	isSkipped := false
-	err := tx.change(id, creates, func(c *store.Commit) error {
-		var unchanged store.Execution
-		if c.Execution != nil {
-			unchanged = *c.Execution
-		}
-		err := rs.change(id, c, value, nil, func() error { return fn(c) })
-		isSkipped = errors.Is(err, store.ErrSkip)
-		handlesInput := len(c.Fires) > 0 || c.ProcessedEvent != ""
-		if isSkipped && handlesInput && unchanged.Version > 0 {
-			*c = store.Commit{Execution: &unchanged, Fires: c.Fires, ProcessedEvent: c.ProcessedEvent}
-			isSkipped = false
-			return nil
-		}
-		return err
-	})
-	if isSkipped {
-		return nil
-	}
-	return err
 }
 
 func (rs *recordSet) removeIn(tx *Tx, id string) error {

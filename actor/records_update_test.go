@@ -120,7 +120,7 @@ func (c *recordsCase) upsertLosesARace() {
 		c.Errorf("the loser got %+v", v)
 	}
 	c.wantStored("a", `{"Number":2}`)
-	wantErr(c, overtaken("b", "another"), store.ErrNotFound)
+	wantErr(c, overtaken("b", "another"), store.ErrInvalid)
 	c.wantStored("b", `{"Number":1}`)
 }
 

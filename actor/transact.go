@@ -9,6 +9,7 @@ import (
 
 	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/internal/sql/keys"
+	"github.com/quorate/quorate/internal/sql/plan"
 	"github.com/quorate/quorate/store"
 )
 
@@ -27,18 +28,21 @@ const transactOp = "transact"
 // save those round trips, name the ids in prefetch. Choose the id of a new record before you call Transact, because a
 // function that makes a new id in each run never finishes loading.
 //
-// An error of fn discards all changes, and fails the future. [store.ErrSkip] discards them without an error. If a change
-// sets a [store.Commit.ProcessedEvent] that its record has already processed, the transaction fails with [store.ErrGone].
-// Several changes of one transaction may set the same event.
+// An error of fn discards all changes, and fails the future. [store.ErrSkip] discards them without an error, including
+// their processed events. If a change sets a [store.Commit.ProcessedEvent] that its record has already processed, the
+// transaction fails with [store.ErrGone]. Several changes of one transaction may set the same event.
 //
 // A transaction can ask for 100 ids, and its changes together must fit [store.Limits.MaxCommit]. Beyond that it fails
 // with [store.ErrTooLarge]. It cannot list records, and reads that bypass tx are not checked. If its ids depend on a record
-// that others keep changing, such as a counter, each change costs it another load. A transaction over many records can
-// also keep losing to other processes that change a few of them at a time, until its time limit passes.
+// that others keep changing, such as a counter, each change costs it another load.
 //
 // Transactions that share a record run one at a time, and those that are queued together are stored in one commit. A
 // transaction follows the writes that this store has already accepted for its records. Later transactions follow it only
-// if prefetch names all its records. In other respects, the rules and errors of [Store.Update] apply.
+// if prefetch names all its records.
+//
+// A transaction of several records may keep losing to other processes. After three conflicts, updates and transactions
+// with fewer records overtake it, and it asks the other processes for a turn. In other respects, the rules and errors of
+// [Store.Update] apply.
 func (s *Store) Transact(ctx context.Context, fn func(tx *Tx) error, prefetch ...string) *DoneFuture {
 	ids := make([]string, 0, min(len(prefetch), maxTransactionIDs))
 	var invalid error
@@ -73,8 +77,8 @@ type Tx struct {
 	views   []*view  // the records that it has read
 	changes []change // in the order in which they were made
 	// events holds each ProcessedEvent that it has set. It is true unless that change has failed.
-	events       map[event]bool
-	skippedFires []store.Timer
+	events map[event]bool
+	size   int // of what its commit would store
 
 	now           time.Time // by the database's clock; zero until the run meets an expiry
 	hasMetExpired bool      // the run is discarded: see records_expiry.go
@@ -118,6 +122,8 @@ type change struct {
 	hasSideEffects, consumes, touchesInputs bool
 	hasSessionSQL, needsOwnTransaction      bool
 	isLast                                  bool // of its group
+	isSkip                                  bool // it only handles the event or the timers of a function that has skipped
+	isSuperseded                            bool // a later change of the run has replaced its state, which is gone
 }
 
 var errNotLoaded = errors.New("the record is not loaded yet, so the transaction's function will run again")
@@ -236,23 +242,21 @@ func (tx *Tx) readToChange(id string, creates bool) (*view, error) {
 	return v, nil
 }
 
-// change lets fn modify a copy of an execution. If the execution does not exist and creates is set, fn gets a commit
-// without one, and supplies it. The commit is encoded at once, so that an invalid one does not fail its group.
-func (tx *Tx) change(id string, creates bool, fn func(*store.Commit) error) error {
-	v, err := tx.readToChange(id, creates)
-	if err != nil {
-		return err
+// change lets fn modify a copy of base, which is the state of the view or a new execution. The commit is encoded at once,
+// so that an invalid one does not fail its group.
+//
+// If fn skips, its event and timers are still handled, by a commit of base. They thus share the check of the version.
+func (tx *Tx) change(v *view, base *store.Execution, fn func(*store.Commit) error) error {
+	c := &store.Commit{Execution: base.Clone()}
+	err := v.call(fn, c)
+	isSkip := errors.Is(err, store.ErrSkip)
+	if isSkip && c.ProcessedEvent == "" && len(c.Fires) == 0 {
+		return nil
 	}
-	c := &store.Commit{}
-	if v.state != nil {
-		c.Execution = v.state.Clone()
+	if isSkip {
+		c, err = &store.Commit{Execution: base, ProcessedEvent: c.ProcessedEvent, Fires: c.Fires}, nil
 	}
-	err = v.call(fn, c)
-	if errors.Is(err, store.ErrSkip) {
-		tx.skippedFires = c.Fires
-		return err
-	}
-	e := event{id, c.ProcessedEvent}
+	e := event{base.ID, c.ProcessedEvent}
 	if eventErr := tx.noteEvent(v, c); eventErr != nil {
 		return eventErr
 	}
@@ -260,25 +264,65 @@ func (tx *Tx) change(id string, creates bool, fn func(*store.Commit) error) erro
 		return err
 	}
 	if c.Trace != nil && v.hasTrace {
-		return tx.refuse(id, "can get only one trace step in a transaction")
+		return tx.refuse(base.ID, "can get only one trace step in a transaction")
 	}
 	w, err := tx.prepare(c)
 	if err != nil {
 		return err
 	}
-	if c.Execution.ID != id || c.Execution.Version != versionOf(v.state) {
+	if c.Execution.ID != base.ID || c.Execution.Version != base.Version {
 		return &store.InvalidError{Field: "Execution", Reason: "must keep its ID and Version in the function passed to Update"}
 	}
 	if e.name != "" {
 		tx.events[e] = true
 	}
 	ch := tx.describe(v, c, w)
+	ch.isSkip = isSkip
+	tx.supersede(v, &ch)
 	v.state, v.hasTrace = ch.state, v.hasTrace || c.Trace != nil
-	tx.changes = append(tx.changes, ch)
+	if tx.u.name == transactOp {
+		v.state = v.state.Clone() // The function may keep a Record of a state that is then superseded.
+	}
+	if err := tx.add(ch); err != nil {
+		return err
+	}
 	if hasExpired, err := tx.hasExpired(v.state); err != nil || !hasExpired {
 		return err
 	}
 	return tx.remove(v)
+}
+
+// supersede releases what the commit will not need of the previous change of a view, once next has followed it.
+func (tx *Tx) supersede(v *view, next *change) {
+	if v.state == v.found {
+		return
+	}
+	i := len(tx.changes) - 1
+	for tx.changes[i].record != v.record {
+		i--
+	}
+	previous := &tx.changes[i]
+	saved, hasSideEffects := hidden.Of(tx.owner.updater.core.st).Joints().Supersede(previous.write)
+	tx.size -= saved
+	previous.isSuperseded = true
+	isFirst := previous.write.Ref().Base == versionOf(v.found) // It has the commit's condition.
+	if !isFirst && !hasSideEffects {
+		next.isLast = next.isLast || previous.isLast
+		tx.changes = slices.Delete(tx.changes, i, i+1)
+	}
+}
+
+// add appends a change, and fails the transaction if that makes it too large.
+func (tx *Tx) add(ch change) error {
+	tx.changes = append(tx.changes, ch)
+	tx.size += ch.write.Size()
+	if len(tx.changes) == 1 {
+		return nil // PrepareCommit has checked it.
+	}
+	if err := hidden.Of(tx.owner.updater.core.st).Joints().CheckSize(tx.size); err != nil {
+		return tx.fail(err)
+	}
+	return nil
 }
 
 func (v *view) call(fn func(*store.Commit) error, c *store.Commit) error {
@@ -312,6 +356,7 @@ func (tx *Tx) noteEvent(v *view, c *store.Commit) error {
 
 func (tx *Tx) prepare(c *store.Commit) (*store.Write, error) {
 	hidden.Of(c).ReloadsAfterConflict = true
+	hidden.Of(c).FirstVersion = plan.FirstVersion() // Only typed calls create.
 	return tx.owner.updater.core.st.PrepareCommit(c)
 }
 

@@ -33,8 +33,8 @@ type UpdateFuture = Future[store.Committed]
 // execution for 700 ms every two seconds. The pause is at most half of the time limit, and half of the time until a
 // waiting update's deadline. Such shorter pauses are more frequent, but a rival whose load and commit do not fit into one
 // can still starve. So can a slow rival beside up to about twelve updates per second, which do not make an execution
-// busy. Without a request, Update never pauses. While a store keeps any execution busy, it polls for
-// requests in the background, up to four times per second.
+// busy. A transaction of several records gets such pauses on all of them. Without a request, Update never pauses. While
+// a store is busy with updates, it polls for requests in the background, up to four times per second.
 //
 // The function passed to Update runs on one of the store's goroutines. It may run several times, so it must not
 // keep state between calls. It must return quickly, and must not wait for another update of the same execution. If it
@@ -44,15 +44,17 @@ type UpdateFuture = Future[store.Committed]
 // [store.ErrSkip], which resolves the future with a zero Committed and no error. See [Store.Load] and [Store.Commit]
 // for the other errors. The outcome is unknown only if the database stays unreachable until the time limit.
 func (s *Store) Update(ctx context.Context, id string, fn func(*store.Commit) error) *UpdateFuture {
-	return s.submitUpdate(ctx, "update", changeOf(id, false /* creates */, fn), []string{id}, nil)
-}
-
-// changeOf returns the transaction that makes one change. It returns nil if fn is nil.
-func changeOf(id string, creates bool, fn func(*store.Commit) error) func(*Tx) error {
-	if fn == nil {
-		return nil
+	update := func(tx *Tx) error {
+		v, err := tx.readToChange(id, false /* creates */)
+		if err != nil {
+			return err
+		}
+		return tx.change(v, v.state, fn)
 	}
-	return func(tx *Tx) error { return tx.change(id, creates, fn) }
+	if fn == nil {
+		update = nil
+	}
+	return s.submitUpdate(ctx, "update", update, []string{id}, nil)
 }
 
 // submitUpdate queues a transaction, or fails it with invalid if that is not nil. The future resolves to the result of the
@@ -87,6 +89,7 @@ type transaction struct {
 	ids      []string   // the executions to load before fn runs
 	keys     []keys.Key // whose holders to read with them
 	conflict error      // the latest conflict
+	losses   int        // how many conflicts it has met
 	lastRead []*view    // of the latest run that has asked for further executions
 
 	// guarded by updater.mu
@@ -94,6 +97,7 @@ type transaction struct {
 	admitted      time.Time
 	firstConflict time.Time // zero if there was none
 	number        int       // its position among its owner's updates
+	sequence      uint64    // its position among all updates
 	queued        bool      // A queued update can still be cancelled.
 }
 
@@ -116,6 +120,9 @@ func (u *transaction) cancel() bool {
 
 // timeoutError returns the error for an update that has reached its time limit. The update must not be queued.
 func (u *transaction) timeoutError() error {
+	if u.isBehindFunction() {
+		return notApplied(u.name, errBlockedTooLong)
+	}
 	if u.conflict != nil {
 		return notApplied(u.name, fmt.Errorf("%w: %w", errUpdateOverdue, u.conflict))
 	}
@@ -124,12 +131,18 @@ func (u *transaction) timeoutError() error {
 
 // pendingError returns the error for a caller that stops waiting. The update continues, so its outcome is unknown.
 func (u *transaction) pendingError(why error) error {
+	if u.isBehindFunction() {
+		why = fmt.Errorf("%w; %w", why, errBehindFunction)
+	}
 	return &engine.Error{Op: u.name, Outcome: engine.Unknown, Err: u.updater.core.commits.trouble.explain(why)}
 }
 
 // finish resolves an admitted update and frees its place in the queue. It must be called exactly once.
 func (u *transaction) finish(done store.Committed, err error) {
 	u.timer.Stop()
+	if u.losses >= maxLosses {
+		u.updater.requester.WithdrawJoint(u)
+	}
 	if err != nil {
 		u.fail(err)
 	} else {

@@ -3,7 +3,7 @@ package actor
 import (
 	"cmp"
 	"errors"
-	"runtime/debug"
+	"slices"
 
 	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/internal/sql/keys"
@@ -39,7 +39,6 @@ type group struct {
 
 	sentBytes, stateBytes int
 
-	calling   *transaction // the update whose function is running
 	requests  groupRequests
 	committed []store.Committed // the result of each change, once the commit has succeeded
 }
@@ -57,11 +56,11 @@ type event struct{ id, name string }
 
 // updateResult is the result of calling one update's function.
 type updateResult struct {
-	u           *transaction
-	err         error // set if the update skipped or failed, and so changes nothing
-	hasChanges  bool
-	firstChange int           // an index in the group's changes
-	fires       []store.Timer // of an update that skipped
+	u          *transaction
+	err        error // set if the function failed, or if that of Transact skipped
+	hasChanges bool
+	isSkip     bool // the update has no result, although it has a change
+	ownChange  int  // the index of the group's change that gives the update its result
 }
 
 // buildGroup forms the next group. It calls the queued functions in order, each on the states that the previous ones left.
@@ -75,7 +74,7 @@ func (o *owner) buildGroup() {
 		if u == nil {
 			return
 		}
-		if !o.hasLoaded(u) {
+		if !o.hasLoaded(u) || u.wouldEndanger(g) {
 			o.requeue([]*transaction{u})
 			return
 		}
@@ -130,7 +129,11 @@ func (g *group) admits(tx *Tx) bool {
 
 // add adds a run of a function that has ended with err. What it has read counts even if it has failed.
 func (g *group) add(tx *Tx, err error) {
-	result := updateResult{u: tx.u, err: err, firstChange: len(g.changes), hasChanges: err == nil && len(tx.changes) > 0, fires: tx.skippedFires}
+	result := updateResult{u: tx.u, err: err, hasChanges: err == nil && len(tx.changes) > 0}
+	if result.hasChanges {
+		own := slices.IndexFunc(tx.changes, func(c change) bool { return !c.isSuperseded })
+		result.ownChange, result.isSkip = len(g.changes)+own, tx.changes[own].isSkip
+	}
 	g.results = append(g.results, result)
 	g.absentKeys = append(g.absentKeys, tx.absentKeys...)
 	for _, v := range tx.views {
@@ -163,48 +166,24 @@ func (g *group) addChange(c change) {
 	}
 	g.stateBytes += c.write.Size()
 	g.changes = append(g.changes, c.write)
-	g.pending[c.record] = pendingRecord{state: c.state, isChanged: true, isRemoved: c.state == nil, touchesInputs: p.touchesInputs || c.touchesInputs}
+	g.pending[c.record] = pendingRecord{
+		state:         c.state,
+		isChanged:     p.isChanged || !c.isSuperseded,
+		isRemoved:     c.state == nil,
+		touchesInputs: p.touchesInputs || c.touchesInputs,
+	}
 	g.consumes = g.consumes || c.consumes
 	g.hasSessionSQL = g.hasSessionSQL || c.hasSessionSQL
 	g.isClosed = g.isClosed || c.isLast
 }
 
-// run calls the function of the update, and converts a panic into an error.
-func (tx *Tx) run() (err error) {
-	o := tx.owner
-	o.group.calling = tx.u
-	defer func() {
-		if v := recover(); v != nil {
-			o.group.calling = nil
-			err = notApplied(tx.u.name, &PanicError{Value: v, Stack: debug.Stack()})
-		}
-		err = cmp.Or(tx.err, err)
-		tx.owner = nil
-	}()
-	err = tx.u.fn(tx)
-	o.group.calling = nil
-	return err
-}
-
-// restartAfterGoexit restarts the owner if a function has ended its goroutine with runtime.Goexit. Only that update fails.
-func (o *owner) restartAfterGoexit() {
-	if o.group == nil || o.group.calling == nil {
-		return
-	}
-	u := o.group.calling
-	o.group.calling = nil
-	u.finish(store.Committed{}, notApplied(u.name, &PanicError{}))
-	o.retryGroup(nil)
-	o.updater.owners.Go(o.run)
-}
-
-// finish resolves an update with the result of its first change, or with its own error.
-func (o *owner) finish(r updateResult, results []store.Committed) {
+// finish resolves an update with the result of its change, or with its own error.
+func (g *group) finish(r updateResult) {
 	switch {
+	case r.isSkip, errors.Is(r.err, store.ErrSkip):
+		r.u.finish(store.Committed{}, nil)
 	case r.hasChanges:
-		r.u.finish(results[r.firstChange], nil)
-	case errors.Is(r.err, store.ErrSkip):
-		r.u.finish(store.Committed{}, o.deleteTimers(r.u, r.fires))
+		r.u.finish(g.committed[r.ownChange], nil)
 	default:
 		r.u.finish(store.Committed{}, r.err)
 	}
@@ -218,6 +197,6 @@ func (g *group) errorFor(r updateResult, err error) error {
 		return err
 	}
 	own := *unknown
-	*hidden.Of(&own) = g.changes[r.firstChange].Next()
+	*hidden.Of(&own) = g.changes[r.ownChange].Next()
 	return &own
 }

@@ -2,7 +2,8 @@ package actor
 
 import "slices"
 
-// Updates that share an execution run in the order of their admission, and all others run concurrently.
+// Updates that share an execution run in the order of their admission, and all others run concurrently. The only
+// exception is in transact_losing.go.
 //
 // An owner holds the executions of its updates until its queue is empty. An update that needs a held execution goes to a
 // successor, which waits for the holder to retire. The successor is open at first: it takes all further updates that need
@@ -23,7 +24,8 @@ type place struct {
 // enqueue gives u to its owner. It is called with updater.mu held, as are all functions in this file.
 func (up *updater) enqueue(u *transaction) {
 	o := up.ownerFor(u.ids)
-	u.queued = true
+	up.enqueued++
+	u.queued, u.sequence = true, up.enqueued
 	o.push(u)
 	o.running().shortenPauseFor(u)
 }
@@ -60,7 +62,7 @@ func (up *updater) ownerFor(ids []string) *owner {
 	}
 	o.isOpen = len(o.waitsFor) > 0
 	if !o.isOpen {
-		up.owners.Go(o.run)
+		o.start()
 	}
 	return o
 }
@@ -109,6 +111,19 @@ func (o *owner) absorb(other *owner) {
 	delete(o.updater.all, other)
 }
 
+// reachable returns o, and each owner to which links lead from it.
+func reachable(o *owner, links func(*owner) map[*owner]struct{}) []*owner {
+	found, isFound := []*owner{o}, map[*owner]bool{o: true}
+	for i := 0; i < len(found); i++ {
+		for next := range links(found[i]) {
+			if !isFound[next] {
+				found, isFound[next] = append(found, next), true
+			}
+		}
+	}
+	return found
+}
+
 // retire releases the owner's executions, and starts the successors that have waited only for it.
 func (o *owner) retire() {
 	up := o.updater
@@ -123,7 +138,7 @@ func (o *owner) retire() {
 		delete(later.waitsFor, o)
 		if len(later.waitsFor) == 0 {
 			later.clock.advanceTo(o.clock.read())
-			up.owners.Go(later.run)
+			later.start()
 		}
 	}
 }

@@ -40,6 +40,7 @@ type owner struct {
 	hasLoadedBefore bool
 	group           *group
 	reusedTx        Tx
+	call            call
 	turns           turns
 
 	// groupLimit halves when a group fails for which some of its updates are not to blame, and doubles after a success.
@@ -74,12 +75,19 @@ func newOwner(up *updater) *owner {
 	return o
 }
 
+// start starts the owner's goroutine. Close waits for it, unless it abandons the owner: see transact_blocked.go.
+func (o *owner) start() {
+	o.updater.owners.Add(1)
+	go o.run()
+}
+
 // run commits the queued updates, one group at a time, until the owner retires.
 func (o *owner) run() {
 	defer o.restartAfterGoexit()
 	for first := o.continueOrRetire(); first != nil; first = o.continueOrRetire() {
 		ids, upTo := o.nextIDs()
 		o.resumeStreaks(ids)
+		o.pauseForJointTurn(ids)
 		if !o.hasLoaded(first) {
 			if err := o.load(ids, upTo); err != nil {
 				continue
@@ -88,6 +96,7 @@ func (o *owner) run() {
 		o.buildGroup()
 		o.settleGroup()
 	}
+	o.updater.owners.Done()
 }
 
 // settleGroup takes steps until each update of the group is finished or queued again.
@@ -167,7 +176,7 @@ func (o *owner) finishUnchanged() {
 		if r.u.number > o.asOf {
 			stale = append(stale, r)
 		} else {
-			o.finish(r, nil)
+			o.group.finish(r)
 		}
 	}
 	o.group.results = stale
@@ -207,7 +216,7 @@ func (o *owner) finishCommitted() {
 	o.groupLimit = min(2*o.groupLimit, maxGroup)
 	o.backoff.Reset()
 	for _, r := range g.results { // Those without changes count too, because they saw the current state.
-		o.finish(r, g.committed)
+		g.finish(r)
 	}
 	o.pauseForRivals()
 }
@@ -224,7 +233,14 @@ func (o *owner) retryAfterConflict(err error) {
 		o.groupLimit = max(1, len(g.results)/2)
 	}
 	o.forget()
+	loser := g.countLoss()
+	if loser != nil {
+		loser.askForJointTurn()
+	}
 	o.retryGroup(err)
+	if loser != nil && o.updater.jointTurnLeft(loser.ids) == 0 {
+		o.letSmallerPass(len(loser.ids))
+	}
 	retry.Sleep(o.updater.ctx, o.backoff.NextBackOff())
 }
 

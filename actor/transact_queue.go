@@ -30,10 +30,11 @@ type updater struct {
 	requester    *rivals.Requester
 	turnRequests turnRequests
 
-	mu     sync.Mutex
-	byID   map[string]*owner // the latest owner of each execution
-	all    map[*owner]struct{}
-	closed bool
+	mu       sync.Mutex
+	byID     map[string]*owner // the latest owner of each execution
+	all      map[*owner]struct{}
+	enqueued uint64 // how often an update has been given to an owner
+	closed   bool
 }
 
 func newUpdater(c *core, o *options) *updater {
@@ -85,8 +86,8 @@ func (up *updater) admit(u *transaction, try bool) error {
 	return nil
 }
 
-// drain stops accepting updates, and waits until all are finished. If ctx ends first, it fails the
-// queued updates and returns their number. Updates that are being committed end when the write queue closes.
+// drain stops accepting updates, and waits until all are finished. If ctx ends first, it fails the updates that are queued or
+// wait for a function, and returns their number. Updates that are being committed end when the write queue closes.
 func (up *updater) drain(ctx context.Context) (unsent int) {
 	up.sweeper.close()
 	up.mu.Lock()
@@ -115,6 +116,7 @@ func (up *updater) drain(ctx context.Context) (unsent int) {
 	}
 	up.mu.Unlock()
 	up.cancel(batcher.ErrClosed) // Any earlier, the owners would finish updates before they are counted.
+	abandoned = append(abandoned, up.abandonCalls()...)
 	for _, u := range abandoned {
 		u.finish(store.Committed{}, notApplied(u.name, batcher.ErrClosed))
 	}

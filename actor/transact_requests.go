@@ -198,25 +198,6 @@ func (o *owner) send(g *group) ([]store.Committed, error) {
 	return hidden.Of(c.st).Results(w), nil
 }
 
-// deleteTimers removes the timers that the function of u has handled without a change.
-func (o *owner) deleteTimers(u *transaction, timers []store.Timer) error {
-	c := o.updater.core
-	for _, t := range timers {
-		w, err := c.st.PrepareDeleteTimer(t)
-		if err != nil {
-			return err
-		}
-		f := c.newDoneFuture(o.updater.ctx, "delete timer", w)
-		o.submitFor([]*overload.Lifetime{&u.lifetime}, &f.write)
-		_, err = f.Await(context.Background())
-		o.endRequest(false /* isProgress */)
-		if err != nil {
-			return err
-		}
-	}
-	return nil
-}
-
 // submitFor queues a write on behalf of some updates' callers. endRequest must follow.
 func (o *owner) submitFor(callers []*overload.Lifetime, w *pendingWrite[*store.Write]) {
 	w.ctx = nil

@@ -133,6 +133,7 @@ func (t *turns) lost(lastAdmitted int) {
 // resumeStreaks looks up the streak of each execution that the next group may need.
 func (o *owner) resumeStreaks(ids []string) {
 	now := time.Now()
+	o.updater.turnRequests.resumeActivity(now)
 	o.turns.streaks = o.turns.streaks[:0]
 	for _, id := range ids {
 		o.turns.streaks = append(o.turns.streaks, streakOf{id, o.updater.streaks.resume(id, now)})
@@ -145,10 +146,10 @@ type streakOf struct {
 	streak
 }
 
-// suspendStreaks follows a commit. If an execution is busy, it looks for rivals.
+// suspendStreaks follows a commit. If an execution or the whole store is busy, it looks for rivals.
 func (o *owner) suspendStreaks() {
 	now := time.Now()
-	isBusy := false
+	isBusy := o.updater.turnRequests.noteCommit(now)
 	for i := range o.turns.streaks {
 		s := &o.turns.streaks[i]
 		o.updater.streaks.suspend(s.id, s.streak, now)
@@ -171,12 +172,17 @@ func (o *owner) pauseForRivals() {
 		isRequested := o.updater.turnRequests.has(s.id, s.runningSince)
 		isRivalsTurn = isRivalsTurn || isRequested && s.mayPause(now, hasBacklog)
 	}
-	if !isRivalsTurn {
-		return
+	if isRivalsTurn {
+		o.pause(turnPause)
 	}
-	pause := min(turnPause, o.updater.db.limit/2)
+}
+
+// pause leaves the owner's executions to rivals, for the given time or as long as its callers can wait.
+func (o *owner) pause(length time.Duration) {
+	now := time.Now()
+	pause := min(length, o.updater.db.limit/2)
 	o.updater.mu.Lock()
-	o.turns.pauseEnds = time.Now().Add(pause)
+	o.turns.pauseEnds = now.Add(pause)
 	o.turns.pauseTimer = time.NewTimer(pause)
 	for _, u := range o.queue {
 		o.shortenPauseFor(u)
@@ -192,7 +198,7 @@ func (o *owner) pauseForRivals() {
 	case <-o.updater.core.closing:
 	}
 	// A shortened pause may not have sufficed, so another one follows if the rival still asks.
-	wasComplete := time.Since(now) >= turnPause
+	wasComplete := time.Since(now) >= length
 	for i := range o.turns.streaks {
 		o.turns.streaks[i].runningSince = time.Now()
 		if wasComplete {

@@ -14,8 +14,9 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// ErrSkip, returned by the function given to [Store.Update], ends the update without a commit and
-// without an error. Timers that the function has put into [Commit.Fires] are still removed.
+// ErrSkip, returned by the function given to [Store.Update], discards the function's changes without an error. The
+// update then commits nothing, unless the function has set [Commit.ProcessedEvent] or [Commit.Fires]. Those are still
+// handled, by a commit of the unchanged execution. Like any commit, it checks the version and raises it.
 var ErrSkip = errors.New("skip this update")
 
 // Update loads an execution, passes it to fn in a [Commit], and commits the result. fn modifies the
@@ -95,16 +96,20 @@ func (s *Store) tryUpdate(ctx context.Context, deadline time.Time, id string, fn
 		}
 		return Committed{}, false, err
 	}
-	c := &Commit{Execution: e}
+	c, loaded := &Commit{Execution: e}, *e
 	unlockTimer := time.AfterFunc(maxUpdateLockTime, unlock)
 	err = fn(c)
 	unlockTimer.Stop()
-	if errors.Is(err, ErrSkip) {
-		return Committed{}, false, s.deleteTimers(ctx, c.Fires)
-	} else if err != nil {
+	switch {
+	case err == nil:
+		done, err = s.Commit(ctx, c)
+	case !errors.Is(err, ErrSkip):
 		return Committed{}, false, s.unlessRepeat(ctx, id, c.ProcessedEvent, err)
+	case c.ProcessedEvent == "" && len(c.Fires) == 0:
+		return Committed{}, false, nil
+	default:
+		_, err = s.Commit(ctx, &Commit{Execution: new(loaded), ProcessedEvent: c.ProcessedEvent, Fires: c.Fires})
 	}
-	done, err = s.Commit(ctx, c)
 	return done, errors.Is(err, ErrConflict) && !errors.Is(err, ErrGone), err
 }
 
@@ -119,13 +124,4 @@ func (s *Store) unlessRepeat(ctx context.Context, id, event string, refusal erro
 		return fmt.Errorf("execution %q: %w: the event %q is %w", id, ErrConflict, event, ErrGone)
 	}
 	return cmp.Or(err, refusal)
-}
-
-func (s *Store) deleteTimers(ctx context.Context, timers []Timer) error {
-	for _, t := range timers {
-		if err := s.DeleteTimer(ctx, t); err != nil {
-			return err
-		}
-	}
-	return nil
 }

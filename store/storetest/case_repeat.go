@@ -103,7 +103,7 @@ var repeatCases = []storeCase{
 		}
 		done := e.ok(e.Update(e.ctx, "x", fireFirst(store.ErrSkip)))
 		left, err := e.DueTimers(e.ctx, store.TimerQuery{})
-		if err != nil || len(left) != 1 || left[0].Path != "b" || done.Version != 0 || e.load("x").Version != 1 {
+		if err != nil || len(left) != 1 || left[0].Path != "b" || done.Version != 0 || e.load("x").Version != 2 {
 			e.Errorf("the update gave %+v, and left the timers %+v, %v", done, left, err)
 		}
 		e.wantOutbox()

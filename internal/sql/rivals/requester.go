@@ -18,7 +18,7 @@ const RetryDelay = 50 * time.Millisecond
 const (
 	// A writer is starving once its consecutive conflicts on an execution reach both bounds.
 	starvingConflicts = 3
-	starvingAfter     = 500 * time.Millisecond
+	StarvingAfter     = 500 * time.Millisecond
 
 	// forgetAfter is how long after its last conflict a writer is assumed to have given up.
 	forgetAfter = 3 * time.Second
@@ -45,10 +45,11 @@ type Requester struct {
 
 	mu      sync.Mutex
 	losses  map[string]losses // by execution
+	joints  map[any][]string  // the ids of each transaction that asks for a joint turn
 	checkAt time.Time         // when the latest check that was scheduled is due
 
 	checking  chan struct{} // full while a check runs, and after Close
-	written   []key         // what the row should contain; used by the running check, and then by Close
+	written   rowData       // what the row should contain; used by the running check, and then by Close
 	writtenAt time.Time
 	closeOnce sync.Once
 }
@@ -61,12 +62,13 @@ type losses struct {
 }
 
 func (l losses) isStarving() bool {
-	return l.count >= starvingConflicts && l.last.Sub(l.first) >= starvingAfter
+	return l.count >= starvingConflicts && l.last.Sub(l.first) >= StarvingAfter
 }
 
 // NewRequester returns a requester that stores its requests through eng.
 func NewRequester(eng engine.Engine) *Requester {
-	r := &Requester{eng: eng, name: ids.Random(), losses: make(map[string]losses), checking: make(chan struct{}, 1)}
+	r := &Requester{eng: eng, name: ids.Random(), checking: make(chan struct{}, 1)}
+	r.losses, r.joints = make(map[string]losses), make(map[any][]string)
 	r.ctx, r.cancel = context.WithCancel(context.Background())
 	r.ctx.Done() // The first call creates the channel. That must not happen in a bubble: see scheduleCheck.
 	return r
@@ -107,6 +109,25 @@ func (r *Requester) Won(id string) {
 	delete(r.losses, id)
 }
 
+// AskForJoint requests a turn on all executions of a transaction at once, until WithdrawJoint is called for it.
+func (r *Requester) AskForJoint(transaction any, ids []string) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if r.ctx.Err() != nil {
+		return
+	}
+	r.joints[transaction] = ids
+	r.isActive.Store(true)
+	r.scheduleCheck()
+}
+
+// WithdrawJoint ends the request of a transaction, if it has one.
+func (r *Requester) WithdrawJoint(transaction any) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	delete(r.joints, transaction)
+}
+
 // IsStarving reports whether the writer needs a turn on an execution.
 func (r *Requester) IsStarving(id string) bool {
 	if r == nil {
@@ -140,7 +161,7 @@ func (r *Requester) check() {
 
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	isIdle := len(r.losses) == 0 && len(r.written) == 0
+	isIdle := len(r.losses)+len(r.joints) == 0 && r.written.isEmpty()
 	<-r.checking
 	if isIdle || r.ctx.Err() != nil {
 		r.isActive.Store(false)
@@ -151,18 +172,33 @@ func (r *Requester) check() {
 
 // updateRow writes the row if the starving executions have changed, or if it needs a renewal.
 func (r *Requester) updateRow() {
-	keys := r.starvingKeys()
-	needsRenewal := len(keys) > 0 && time.Since(r.writtenAt) >= renewInterval
-	if needsRenewal || !slices.Equal(keys, r.written) {
-		err := r.writeRow(r.ctx, keys)
-		if wasInterrupted := err != nil && r.ctx.Err() != nil; wasInterrupted {
-			r.written = append(r.written, keys...) // Close must delete the old row or the new one.
-			return
-		}
-		// After any other error, the next renewal repeats a request, and a withdrawn one expires.
-		r.written = keys
-		r.writtenAt = time.Now()
+	row := rowData{Keys: r.starvingKeys(), Joint: r.jointKeys()}
+	needsRenewal := !row.isEmpty() && time.Since(r.writtenAt) >= renewInterval
+	if !needsRenewal && row.equals(r.written) {
+		return
 	}
+	err := r.writeRow(r.ctx, row)
+	if wasInterrupted := err != nil && r.ctx.Err() != nil; wasInterrupted && row.isEmpty() {
+		return // Close must delete the old row.
+	}
+	// After any other error, the next renewal repeats a request, and a withdrawn one expires.
+	r.written = row
+	r.writtenAt = time.Now()
+}
+
+// jointKeys returns the sorted keys of the executions for which transactions ask, as far as a row has room.
+func (r *Requester) jointKeys() []key {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	var keys []key
+	for _, ids := range r.joints {
+		for _, id := range ids {
+			keys = append(keys, keyOf(id))
+		}
+	}
+	slices.Sort(keys)
+	keys = slices.Compact(keys)
+	return keys[:min(len(keys), maxTracked)]
 }
 
 // starvingKeys forgets old conflicts, and returns the sorted keys of the executions on which the writer is starving.
@@ -190,11 +226,11 @@ func (r *Requester) Close(ctx context.Context) {
 	r.closeOnce.Do(func() {
 		r.cancel()
 		r.checking <- struct{}{} // This waits for a running check, and keeps later ones out.
-		if len(r.written) == 0 || ctx.Err() != nil {
+		if r.written.isEmpty() || ctx.Err() != nil {
 			return
 		}
 		ctx, cancel := context.WithTimeout(ctx, closeTimeout)
 		defer cancel()
-		_ = r.writeRow(ctx, nil) // The row expires anyway.
+		_ = r.writeRow(ctx, rowData{}) // The row expires anyway.
 	})
 }

@@ -15,6 +15,7 @@ import (
 	"context"
 	"encoding/json"
 	"hash/crc32"
+	"slices"
 	"time"
 
 	"github.com/quorate/quorate/internal/base/enginectx"
@@ -44,13 +45,26 @@ func keyOf(id string) key { return key(crc32.ChecksumIEEE([]byte(id))) }
 // rowData is the JSON in a row's column data.
 type rowData struct {
 	Keys []key `json:"keys"`
+	// Joint has the executions of transactions that need a turn on all of theirs at once.
+	Joint []key `json:"joint,omitempty"`
+}
+
+func (d rowData) isEmpty() bool { return len(d.Keys)+len(d.Joint) == 0 }
+
+func (d rowData) equals(other rowData) bool {
+	return slices.Equal(d.Keys, other.Keys) && slices.Equal(d.Joint, other.Joint)
 }
 
 // Requests is a set of executions on which rivals want a turn. The zero value is empty.
-type Requests struct{ keys map[key]bool }
+type Requests struct{ keys, joint map[key]bool }
 
 // Has reports whether a rival wants a turn on an execution.
 func (r Requests) Has(id string) bool { return len(r.keys) > 0 && r.keys[keyOf(id)] }
+
+// HasJoint reports whether a rival wants a joint turn that includes one of the executions.
+func (r Requests) HasJoint(ids []string) bool {
+	return len(r.joint) > 0 && slices.ContainsFunc(ids, func(id string) bool { return r.joint[keyOf(id)] })
+}
 
 // ReadOthers returns the requests of all other requesters. The result is empty if they cannot be read.
 func (r *Requester) ReadOthers(ctx context.Context) Requests {
@@ -62,27 +76,30 @@ func (r *Requester) ReadOthers(ctx context.Context) Requests {
 	if err != nil {
 		return Requests{}
 	}
-	keys := make(map[key]bool)
+	requests := Requests{keys: make(map[key]bool), joint: make(map[key]bool)}
 	for _, row := range query.RowsOf(results...) {
 		var data rowData
 		if json.Unmarshal([]byte(row.Text(0)), &data) != nil {
 			continue
 		}
 		for _, k := range data.Keys {
-			keys[k] = true
+			requests.keys[k] = true
+		}
+		for _, k := range data.Joint {
+			requests.joint[k] = true
 		}
 	}
-	return Requests{keys}
+	return requests
 }
 
 // writeRow replaces the requester's row, or deletes it if there are no keys. It also deletes expired rows.
-func (r *Requester) writeRow(ctx context.Context, keys []key) error {
+func (r *Requester) writeRow(ctx context.Context, row rowData) error {
 	ctx, cancel := context.WithTimeout(enginectx.ByIndex.Mark(ctx), lifetime)
 	defer cancel()
 	name := engine.Text(r.name)
 	stmts := []engine.Statement{{Name: "request turns", SQL: deleteSQL, Args: []engine.Value{name, engine.Now(0)}}}
-	if len(keys) > 0 {
-		data, err := json.Marshal(rowData{keys})
+	if !row.isEmpty() {
+		data, err := json.Marshal(row)
 		if err != nil {
 			return err
 		}

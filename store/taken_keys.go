@@ -1,0 +1,138 @@
+package store
+
+import (
+	"cmp"
+	"errors"
+
+	"github.com/quorate/quorate/internal/base/heldup"
+	"github.com/quorate/quorate/internal/sql/declared"
+	"github.com/quorate/quorate/internal/sql/keys"
+	"github.com/quorate/quorate/internal/sql/plan"
+)
+
+// The triggers refuse a batch at its first taken key, so splitting it would cost several requests for each duplicate.
+// One read of the keys' holders finds them all. A commit then fails without being sent again if the database would have
+// refused it at the moment of that read. Every doubtful case is left to the database.
+
+// splitByKeys continues a batch whose plan p was refused with err, if that was for a taken key. Otherwise it does
+// nothing, and returns false.
+func (a *applier) splitByKeys(p *plan.Plan, batch []*Write, err error) bool {
+	field, isTaken := keys.Refusal(err, declared.KeyTaken)
+	isPartOfSplit := a.stage.State == heldup.Refused // The read has not helped with the whole batch.
+	if !isTaken || isPartOfSplit {
+		return false
+	}
+	return a.applyAroundTakenKeys(batch, field, explainKeys(p, batch[:1], err))
+}
+
+// applyAroundTakenKeys fails the commits whose keys in a field are taken, and applies the other writes. It returns
+// false if the holders do not divide the batch, and has then done nothing.
+func (a *applier) applyAroundTakenKeys(batch []*Write, field string, reason error) bool {
+	holders := a.readHolders(batch, field)
+	var free, doubtful []*Write
+	for _, w := range batch {
+		switch holders.claimOf(w) {
+		case claimIsFree:
+			free = append(free, w)
+		case claimIsDoubtful:
+			doubtful = append(doubtful, w)
+		case claimIsRefused:
+			a.report(int(w.index), reason)
+		}
+	}
+	if len(free) == len(batch) || len(doubtful) == len(batch) {
+		return false
+	}
+	a.applyBatch(free)
+	if !a.applyAroundTakenKeys(doubtful, field, reason) { // The free writes have now taken or released their keys.
+		a.applyBatch(doubtful)
+	}
+	return true
+}
+
+// claim is what the holders of a commit's keys mean for it. A higher value prevails.
+type claim uint8
+
+const (
+	claimIsFree     claim = iota // nothing is known to be in its way
+	claimIsDoubtful              // its outcome depends on more than the holders
+	claimIsRefused
+)
+
+// keyHolders is what one read has shown about the keys of a batch's commits.
+type keyHolders struct {
+	s             *Store
+	keyReads      map[*Write][]*Read
+	rowReads      map[string]*Read // of the executions that the batch writes or expects
+	errs          map[*Read]error
+	writers       map[string]*Write
+	firstClaimant map[keys.Key]*Write
+}
+
+// readHolders reads the executions of a batch's commits, and the holders of their keys in a field.
+func (a *applier) readHolders(batch []*Write, field string) *keyHolders {
+	h := &keyHolders{
+		s: a.s, keyReads: make(map[*Write][]*Read), rowReads: make(map[string]*Read), errs: make(map[*Read]error),
+		writers: make(map[string]*Write), firstClaimant: make(map[keys.Key]*Write),
+	}
+	var reads []*Read
+	commits, _ := partition(batch, (*Write).IsCommit)
+	for _, w := range commits {
+		h.keyReads[w] = w.loadsOfHolders(field)
+		for _, read := range h.keyReads[w] {
+			h.firstClaimant[*read.key] = cmp.Or(h.firstClaimant[*read.key], w)
+			reads = append(reads, read)
+		}
+		for part := range w.parts {
+			h.writers[part.ID], h.rowReads[part.ID] = w, &Read{kind: readLoad, id: part.ID}
+			reads = append(reads, h.rowReads[part.ID])
+		}
+	}
+	a.s.Fetch(a.ctx, reads, func(i int, err error) { h.errs[reads[i]] = err })
+	return h
+}
+
+func (h *keyHolders) claimOf(w *Write) (c claim) {
+	for _, read := range h.keyReads[w] {
+		c = max(c, h.claimOfKey(w, read))
+	}
+	if c == claimIsRefused && !h.canOnlyFailByKey(w) {
+		return claimIsDoubtful
+	}
+	return c
+}
+
+func (h *keyHolders) claimOfKey(w *Write, read *Read) claim {
+	switch err := h.errs[read]; {
+	case errors.Is(err, ErrNotFound) && h.firstClaimant[*read.key] != w:
+		return claimIsDoubtful
+	case err != nil, h.writers[read.exec.ID] == w:
+		return claimIsFree
+	case h.writers[read.exec.ID] != nil, expiry{h.s}.HasEnded(read.exec):
+		return claimIsDoubtful
+	}
+	return claimIsRefused
+}
+
+// canOnlyFailByKey reports whether no copy of a commit can have won, and it has no conflict, which would come before a key.
+func (h *keyHolders) canOnlyFailByKey(w *Write) bool {
+	hasReadKeys := isJoint(w) && len(w.joint.AbsentKeys) > 0
+	if w.encoded.Uncertain || hasReadKeys {
+		return false
+	}
+	for part := range w.parts {
+		row, isKnown := h.rowOf(part.ID)
+		if !isKnown || hasChanged(part, row) {
+			return false
+		}
+	}
+	return true
+}
+
+func (h *keyHolders) rowOf(id string) (_ versionRow, isKnown bool) {
+	read := h.rowReads[id]
+	if err := h.errs[read]; err != nil {
+		return versionRow{version: NoVersion}, errors.Is(err, ErrNotFound)
+	}
+	return versionRow{version: read.exec.Version, token: read.exec.base.token}, true
+}

@@ -100,7 +100,8 @@ const (
 	// ResolutionCommitted means that the commit was applied.
 	ResolutionCommitted
 	// ResolutionLost means that a competing commit succeeded. This commit was not applied and never
-	// will be.
+	// will be. The exception is a creation whose request arrives after the competing execution has been
+	// deleted. Only [Store.Settle] stops such a request.
 	ResolutionLost
 	// ResolutionOpen means that the execution is unchanged. The commit has not been applied, but a
 	// delayed request could still apply it. To force a decision, commit again on the same version:

@@ -1,20 +1,46 @@
 package cli
 
 import (
+	"errors"
 	"fmt"
 
 	"github.com/quorate/quorate/actor/fleet/internal/ops/oncall"
+	"github.com/quorate/quorate/internal/sql/keys"
 	"github.com/quorate/quorate/store"
 )
 
 // setKey returns only a usageError, because the parser would quote the key with any other.
 func (f *flags) setKey(text string) error {
-	q, isKey := oncall.ParseKey(text)
-	if !isKey || f.definition != "" {
-		return usageError("-key takes DEFINITION:FIELD=VALUE, once, and without -definition")
+	key, err := oncall.ParseKeyText(text)
+	if key.Definition == "" && err == nil || f.definition != "" {
+		return usageError("-key takes DEFINITION:KEY=VALUE, once, and without -definition")
 	}
-	f.definition, f.labels = q.DefinitionID, append(f.labels, q.Labels...)
+	if err != nil {
+		return usagef("-key takes DEFINITION:KEY=VALUE: %v", err)
+	}
+	f.definition, f.keys.filter = key.Definition, key
 	return nil
+}
+
+// selectKey adds -key to the filters, which needs the declarations.
+func (c *call) selectKey() error {
+	if !c.isGiven("key") {
+		return nil
+	}
+	ready, err := oncall.ReadyKeys(c, c.Store().Sync().Engine())
+	if err != nil {
+		return err
+	}
+	field, isDeclared, err := ready.Find(c.keys.filter)
+	if err != nil {
+		return err
+	}
+	if !isDeclared {
+		return &keys.UndeclaredError{Field: field}
+	}
+	q, err := oncall.KeyFilter{Field: field, Values: c.keys.filter.Values}.Query()
+	c.labels = append(q.Labels, c.labels...)
+	return err
 }
 
 // idToShow returns the argument of show, or the id of the record that has the key.
@@ -35,4 +61,26 @@ func (c *call) idToShow() (string, error) {
 		return "", usagef("several records have this key: use %s list -key", c.self)
 	}
 	return page.Items[0].ID, nil
+}
+
+// keysOf returns the values of a record's keys, as -key takes them, by the key's text. Bars separate those of a slice.
+func (c *call) keysOf(id string) (map[string]string, error) {
+	ready, err := oncall.ReadyKeys(c, c.Store().Sync().Engine())
+	if len(ready) == 0 || err != nil {
+		return nil, err
+	}
+	x, err := c.Store().Sync().Load(c, id)
+	if errors.Is(err, store.ErrNotFound) {
+		return nil, nil
+	} else if err != nil {
+		return nil, err
+	}
+	found := make(map[string]string)
+	for _, key := range ready.In(x) {
+		if _, isRepeated := found[key.Name]; isRepeated {
+			found[key.Name] += " | "
+		}
+		found[key.Name] += oncall.FilterBy(key.Field, key.Values...).Values
+	}
+	return found, nil
 }

@@ -51,10 +51,11 @@ func TestMigrateDeclaresAndDropsKeys(t *testing.T) {
 	operateEverywhere(t, func(o operator) {
 		users := o.keyedUsers()
 		o.wantSave(users, "ann", "ann@x", nil)
-		o.expect(exitUsage, "DEFINITION:FIELD", "migrate", "-unique", "Email")
+		o.expect(exitUsage, "DEFINITION:KEY", "migrate", "-unique", "Email")
 		o.expect(exitUsage, "", "migrate", "-down", "-unique", "app:user:Email")
 		o.expect(0, "was not declared", "migrate", "-drop-key", "app:user:Email")
-		o.expect(0, "no record has a key in app:user:email", "migrate", "-unique", "app:user:email")
+		o.expect(0, `no recent record of "app:user" has the field email`, "migrate", "-unique", "app:user:email")
+		o.expect(0, "", "migrate", "-drop-key", "app:user:email")
 		var warnings strings.Builder
 		args := []string{"migrate", "-unique", "app:user:Email", "-index", "app:user:Team"}
 		if code := run(o.Context(), args, o.db, strings.NewReader(""), io.Discard, &warnings); code != 0 || warnings.Len() > 0 {

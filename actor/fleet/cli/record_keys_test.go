@@ -73,10 +73,10 @@ func TestRecordsAreShownFoundAndErasedWithTheirKeys(t *testing.T) {
 
 		o.refuse(exitUsage, "several records", "show", "-key", team)
 		o.refuse(exitUsage, "not both", "show", "-key", ann, "bob")
-		o.refuse(exitUsage, "DEFINITION:FIELD=VALUE", "show", "-key", "email=secret")
+		o.refuse(exitUsage, "DEFINITION:KEY=VALUE", "show", "-key", "email=secret")
 		o.refuse(exitUsage, "once", "list", "-key", ann, "-key", team)
 		o.refuse(exitUsage, "means nothing", "erase", "-key", ann)
-		o.refuse(exitMissing, `migrate -index "member:other"`, "list", "-key", "member:other=secret")
+		o.refuse(exitMissing, `migrate -index member:other`, "list", "-key", "member:other=secret")
 		o.refuse(exitUsage, "key", "list", "-key", "member:email="+strings.Repeat("secret", 200))
 		o.refuse(0, "no such execution", "list", "-key", "member:email=secret")
 
@@ -96,7 +96,7 @@ func TestCheckFindsBrokenDeclarations(t *testing.T) {
 		o.expect(0, "declared keys are complete", "check")
 
 		o.sql(`UPDATE quorate_fields SET ready=0 WHERE field='team'`)
-		o.refuse(exitAlarm, `quorate migrate -index "member:team"`+"\n", "check")
+		o.refuse(exitAlarm, "quorate migrate -index member:team\n", "check")
 		o.expect(0, "", "migrate", "-index", "member:team")
 		o.expect(0, "declared keys are complete", "check")
 
@@ -108,7 +108,7 @@ func TestCheckFindsBrokenDeclarations(t *testing.T) {
 		o.sql(`DELETE FROM executions WHERE id='bob'`)
 		o.refuse(exitAlarm, `miss the writes to "member"`, "check")
 		o.expect(exitAlarm, `"exceptions":2,"holds":"keys belong to executions"`, "check", "-json")
-		o.expect(exitAlarm, `quorate migrate -unique "member:email" -index "member:team"`, "check")
+		o.expect(exitAlarm, `quorate migrate -unique member:email -index member:team`, "check")
 		o.expect(0, "", "migrate", "-unique", "member:email", "-index", "member:team")
 		o.expect(0, "have their triggers", "check")
 	})

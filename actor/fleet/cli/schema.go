@@ -49,6 +49,17 @@ func migrate(c *call) error {
 }
 
 func (c *call) migrateUp(ctx context.Context, eng engine.Engine) error {
+	plan, err := c.planKeys(ctx, eng)
+	if err != nil {
+		return err
+	}
+	// Migrate would check the keys in silence, and could fail at one that is to be dropped.
+	if err := c.dropKeys(ctx, eng, plan.drop); err != nil {
+		return err
+	}
+	if err := c.declareKeys(ctx, eng, plan.check); err != nil {
+		return err
+	}
 	if err := store.Migrate(ctx, eng); err != nil {
 		return err
 	}
@@ -69,7 +80,7 @@ func (c *call) migrateUp(ctx context.Context, eng engine.Engine) error {
 			return fmt.Errorf("watch %q: %w", definition, err)
 		}
 	}
-	return c.migrateKeys(ctx, eng)
+	return c.declareKeys(ctx, eng, plan.declare)
 }
 
 // addDefinition returns the function of a flag that names a definition, and may be repeated.

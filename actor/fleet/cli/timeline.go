@@ -33,7 +33,7 @@ func (c *call) readHistory(id string) (h history, err error) {
 	if h.labels, err = oncall.Labels(c, s, id); err != nil {
 		return h, err
 	}
-	if h.keys, err = oncall.Keys(c, s, id); err != nil {
+	if h.keys, err = c.keysOf(id); err != nil {
 		return h, err
 	}
 	h.changes, h.moreChanges, err = oncall.Audit.Read(c, s, oncall.Query{Execution: id, Limit: c.limit})

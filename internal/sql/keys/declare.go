@@ -216,13 +216,6 @@ func (f Form) changeOf(eng engine.Engine, command string, stmts ...engine.Statem
 	return declared.Change{Command: command, Statements: append(first, stmts...)}
 }
 
-// IsUsed reports whether any record has a key in a declared field.
-func IsUsed(ctx context.Context, eng engine.Engine, f Field) (bool, error) {
-	sql := `SELECT 1 AS one FROM ` + f.Form().Table() + ` WHERE name=` + f.Form().NameOf("?", "?") + ` LIMIT 1`
-	rows, err := read(ctx, eng, engine.Statement{SQL: sql, Args: query.Args(engine.Text, f.Definition, f.Name)})
-	return len(rows) > 0, err
-}
-
 // Drop removes the declarations of a field, and its keys. It also finishes an interrupted call.
 func Drop(ctx context.Context, eng engine.Engine, f Field) (wasDeclared bool, err error) {
 	form := f.Form()

@@ -56,29 +56,51 @@ func declarationChecks(ctx context.Context, eng engine.Engine) (rules []Check, _
 	return append(rules, ofKeys...), err
 }
 
-func keyChecks(ctx context.Context, eng engine.Engine) ([]Check, error) {
-	exists, err := declared.Keys.Exists(ctx, eng)
-	if !exists {
-		return nil, err
+func keyChecks(ctx context.Context, eng engine.Engine) (rules []Check, _ error) {
+	for form, what := range [keys.Forms]string{keys.Plain: "keys belong to executions", keys.Sorted: "sorted keys belong to executions"} {
+		exists, err := keys.Form(form).Set().Exists(ctx, eng)
+		if err != nil {
+			return nil, err
+		}
+		if exists {
+			table := keys.Form(form).Table()
+			sql := `SELECT count(*) AS n FROM ` + table + ` k WHERE (SELECT 1 FROM executions e WHERE e.id=k.execution_id LIMIT 1) IS NULL`
+			rules = append(rules, Check{what, sql, fmt.Sprintf(causeLeftKeys, table), false})
+		}
+	}
+	if len(rules) == 0 {
+		return nil, nil
 	}
 	all, err := keys.Declarations(ctx, eng)
+	return append(progressChecks(all), rules...), err
+}
+
+// progressChecks are the rules that the declarations have been carried out.
+func progressChecks(all []keys.Declaration) []Check {
 	var unfinished []string
+	unchecked := 0
 	for _, d := range all {
 		flag := "-index "
 		if d.IsUnique {
 			flag = "-unique "
 		}
 		if !d.IsReady {
-			unfinished = append(unfinished, flag+strconv.Quote(d.Field.String()))
+			unfinished = append(unfinished, flag+d.Field.Argument())
+		} else if !d.IsChecked {
+			unchecked++
 		}
 	}
-	cause := "Some records lack their keys, or may have wrong ones. Unless a process is declaring them now, run as the tables' owner:\n" +
-		"  quorate migrate " + strings.Join(unfinished, " ")
 	return []Check{
-		{"declared keys are complete", fmt.Sprint("SELECT ", len(unfinished)), cause, false},
-		{"keys belong to executions", `SELECT count(*) AS n FROM quorate_keys k WHERE (SELECT 1 FROM executions e WHERE e.id=k.execution_id LIMIT 1) IS NULL`, causeLeftKeys, false},
-	}, err
+		{"declared keys are complete", fmt.Sprint("SELECT ", len(unfinished)), causeUnfinishedKeys + strings.Join(unfinished, " "), false},
+		{"declared keys have been checked", fmt.Sprint("SELECT ", unchecked), causeUncheckedKeys, true},
+	}
 }
 
-const causeLeftKeys = "Executions were deleted while the triggers were missing or disabled. Run:\n" +
-	"  DELETE FROM quorate_keys WHERE execution_id NOT IN (SELECT id FROM executions)"
+const (
+	causeUnfinishedKeys = "Some records lack their keys, or may have wrong ones. Unless a process is declaring them now, run as the tables' owner:\n" +
+		"  quorate migrate "
+	causeUncheckedKeys = "A key that release 0.14 has declared may miss the records that spell its field in another case. Run as the tables' owner:\n" +
+		"  quorate migrate"
+	causeLeftKeys = "Executions were deleted while the triggers were missing or disabled. Run:\n" +
+		"  DELETE FROM %s WHERE execution_id NOT IN (SELECT id FROM executions)"
+)

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"strings"
 	"time"
 
 	"golang.org/x/sync/errgroup"
@@ -43,7 +42,7 @@ func (q Executions) recheck(ctx context.Context, f *fleet.Fleet, list []store.Su
 			keep[i] = true
 		default:
 			labels.Go(func() (err error) {
-				keep[i], err = q.hasLabels(ctx, f, x.ID)
+				keep[i], err = q.hasLabels(ctx, f, x)
 				return err
 			})
 		}
@@ -68,21 +67,21 @@ func loadAll(ctx context.Context, f *fleet.Fleet, list []store.Summary) []*actor
 	return loads
 }
 
-func (q Executions) hasLabels(ctx context.Context, f *fleet.Fleet, id string) (bool, error) {
-	labels, err := oncall.Labels(ctx, f.Store().Sync(), id)
+func (q Executions) hasLabels(ctx context.Context, f *fleet.Fleet, x *store.Execution) (bool, error) {
+	selections, err := keys.SelectAll(q.DefinitionID, q.Labels, q.From, q.Before)
 	if err != nil {
 		return false, err
 	}
-	for _, wanted := range q.Labels {
-		value := labels[wanted.Name]
-		if field, isKey := strings.CutPrefix(wanted.Name, keys.LabelPrefix); isKey {
-			found, err := oncall.Keys(ctx, f.Store().Sync(), id)
-			if err != nil {
-				return false, err
-			}
-			value = found[field]
+	labels, err := oncall.Labels(ctx, f.Store().Sync(), x.ID)
+	if err != nil {
+		return false, err
+	}
+	for i, wanted := range q.Labels {
+		has := labels[wanted.Name] == wanted.Value
+		if key := selections[i]; key != nil {
+			has = x.DefinitionID == key.Field.Definition && key.Matches(x.Context.Raw())
 		}
-		if value != wanted.Value {
+		if !has {
 			return false, nil
 		}
 	}

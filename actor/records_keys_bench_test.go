@@ -68,22 +68,7 @@ func BenchmarkKeys(b *testing.B) {
 			"id-us-small":         func() { byID(small, random.IntN(fewMembers)) },
 			"id-us-large":         func() { byID(large, random.IntN(many)) },
 		}
-		micros := make(map[string][]float64)
-		for b.Loop() {
-			for range testkit.Size(1, 10) {
-				for name, lookup := range lookups {
-					for range 300 {
-						began := time.Now()
-						lookup()
-						micros[name] = append(micros[name], time.Since(began).Seconds()*1e6)
-					}
-				}
-			}
-		}
-		for name, all := range micros {
-			b.ReportMetric(medianOf(all), name)
-		}
-		b.ReportMetric(0, "ns/op")
+		timeInTurns(b, 300, lookups)
 		b.ReportMetric(declaring.Seconds(), "declaration-s")
 		b.ReportMetric(slices.Max(before.updates).Seconds()*1000, "update-max-ms-before")
 		b.ReportMetric(slices.Max(during.updates).Seconds()*1000, "update-max-ms-during")

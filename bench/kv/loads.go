@@ -12,10 +12,10 @@ import (
 
 // A load is an operation, and what it needs from a session. The operation gets a row that no other caller has got.
 type load struct {
-	name         string
-	do           func(c *caller, ctx context.Context, own *row) error
-	suits        func(*session) bool
-	needsIndexes bool
+	name                     string
+	do                       func(c *caller, ctx context.Context, own *row) error
+	suits                    func(*session) bool
+	needsIndexes, needsOrder bool
 
 	// These are nil if the load has no form with futures.
 	begin        func(c *caller, ctx context.Context, own *row) (await func() error)
@@ -46,6 +46,7 @@ var loads = []*load{
 	{name: "list", do: (*caller).listAny, suits: func(s *session) bool { return s.list != nil }},
 	{name: "load-by", do: (*caller).loadRowByName, suits: func(s *session) bool { return s.loadBy != nil }, needsIndexes: true},
 	{name: "where", do: (*caller).listAnyByGroup, suits: func(s *session) bool { return s.where != nil }, needsIndexes: true},
+	{name: "sorted", do: (*caller).listAnyByRank, suits: func(s *session) bool { return s.sorted != nil }, needsOrder: true},
 }
 
 func canAdd(s *session) bool      { return s.add != nil }
@@ -155,6 +156,8 @@ func (c *caller) move(ctx context.Context, from, to *row) error {
 func (c *caller) listAny(ctx context.Context, _ *row) error { return c.readGroup(ctx, c.list) }
 
 func (c *caller) listAnyByGroup(ctx context.Context, _ *row) error { return c.readGroup(ctx, c.where) }
+
+func (c *caller) listAnyByRank(ctx context.Context, _ *row) error { return c.readGroup(ctx, c.sorted) }
 
 func (c *caller) readGroup(ctx context.Context, read func(context.Context, string) ([]record, error)) error {
 	group := c.random.IntN(len(c.rows) / groupSize)

@@ -11,13 +11,14 @@ import (
 )
 
 const (
-	// The data is text, which PostgreSQL need not parse. The last two columns are null in a run without indexes.
+	// The data is text, which PostgreSQL need not parse. The last three columns are null in a run without indexes.
 	pgxTable = `CREATE TABLE IF NOT EXISTS kv(id text COLLATE "C" PRIMARY KEY, version bigint NOT NULL, data text NOT NULL,
-		name text COLLATE "C", grp text COLLATE "C")`
+		name text COLLATE "C", grp text COLLATE "C", rank bigint)`
 	pgxIndexes = `CREATE UNIQUE INDEX IF NOT EXISTS kv_name ON kv(name); CREATE INDEX IF NOT EXISTS kv_grp ON kv(grp, id)`
+	pgxOrder   = `CREATE INDEX IF NOT EXISTS kv_rank ON kv(grp, rank DESC, id)`
 
 	pgxSelect = `SELECT data, version FROM kv WHERE `
-	pgxInsert = `INSERT INTO kv VALUES ($1, 1, $2, nullif($3, ''), nullif($4, '')) RETURNING version`
+	pgxInsert = `INSERT INTO kv VALUES ($1, 1, $2, nullif($3, ''), nullif($4, ''), nullif($5::bigint, 0)) RETURNING version`
 	pgxPut    = `UPDATE kv SET version = version + 1, data = $2 WHERE id = $1 RETURNING version`
 	pgxSwap   = `UPDATE kv SET version = version + 1, data = $2 WHERE id = $1 AND version = $3 RETURNING version`
 )
@@ -39,10 +40,13 @@ func openPgx(ctx context.Context, srv *server, c *config) (*session, error) {
 	if _, err = pool.Exec(ctx, pgxTable); err == nil && c.isIndexed {
 		_, err = pool.Exec(ctx, pgxIndexes)
 	}
+	if err == nil && c.isSorted {
+		_, err = pool.Exec(ctx, pgxOrder)
+	}
 	if err != nil {
 		return nil, errors.Join(err, p.close())
 	}
-	return &session{load: p.load, swap: p.swap, put: p.put, add: p.add, transfer: p.transfer, list: p.list, loadBy: p.loadBy, where: p.where, close: p.close}, nil
+	return &session{load: p.load, swap: p.swap, put: p.put, add: p.add, transfer: p.transfer, list: p.list, loadBy: p.loadBy, where: p.where, sorted: p.sorted, close: p.close}, nil
 }
 
 func (p pgxClient) close() error {
@@ -66,6 +70,10 @@ func (p pgxClient) where(ctx context.Context, group string) ([]record, error) {
 	return p.query(ctx, pgxSelect+`grp = $1 ORDER BY id LIMIT 50`, group)
 }
 
+func (p pgxClient) sorted(ctx context.Context, group string) ([]record, error) {
+	return p.query(ctx, pgxSelect+`grp = $1 ORDER BY rank DESC, id LIMIT 50`, group)
+}
+
 func (p pgxClient) query(ctx context.Context, sql string, args ...any) ([]record, error) {
 	rows, err := p.pool.Query(ctx, sql, args...)
 	if err != nil {
@@ -76,7 +84,7 @@ func (p pgxClient) query(ctx context.Context, sql string, args ...any) ([]record
 
 func (p pgxClient) swap(ctx context.Context, key string, old record, v value) (record, error) {
 	if old.version == 0 {
-		return v.written(p.pool.QueryRow(ctx, pgxInsert, key, v.encode(), v.Name, v.Group))
+		return v.written(p.pool.QueryRow(ctx, pgxInsert, key, v.encode(), v.Name, v.Group, v.Rank))
 	}
 	return v.written(p.pool.QueryRow(ctx, pgxSwap, key, v.encode(), old.version))
 }

@@ -29,8 +29,13 @@ func openAsync(ctx context.Context, db *database.Database, c *config) (*actor.St
 			return nil, nil, errors.Join(err, t.close())
 		}
 	}
+	if c.isSorted {
+		if err := t.records.EnsureIndex(ctx, byRank); err != nil {
+			return nil, nil, errors.Join(err, t.close())
+		}
+	}
 	return st, &session{
-		load: t.load, swap: t.swap, put: t.put, add: t.add, transfer: t.transfer, list: t.list, loadBy: t.loadBy, where: t.where,
+		load: t.load, swap: t.swap, put: t.put, add: t.add, transfer: t.transfer, list: t.list, loadBy: t.loadBy, where: t.where, sorted: t.sorted,
 		queuesUpdates: true, close: t.close,
 	}, nil
 }

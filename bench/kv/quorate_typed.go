@@ -78,6 +78,12 @@ func (t typed) where(ctx context.Context, group string) ([]record, error) {
 	return t.page(ctx, t.records.Where("group", group))
 }
 
+const byRank = "group, rank desc"
+
+func (t typed) sorted(ctx context.Context, group string) ([]record, error) {
+	return t.page(ctx, t.records.Where(byRank, group))
+}
+
 func (t typed) page(ctx context.Context, q store.ListQuery) ([]record, error) {
 	q.Limit = groupSize
 	page, err := t.records.List(ctx, q).Await(ctx)

@@ -16,6 +16,8 @@ type value struct {
 	// These repeat the key and its prefix, in a run that indexes them.
 	Name  string `json:"name,omitempty"`
 	Group string `json:"group,omitempty"`
+	// Rank falls within a group, in a run that sorts.
+	Rank int `json:"rank,omitempty"`
 }
 
 // padded returns v with a text that brings its JSON to size bytes.

@@ -135,8 +135,16 @@ func PlainRows(d engine.Dialect, source, field string) string {
 
 // plainKeySQLite returns an expression for the key in a field of a document, or null if there is none.
 func plainKeySQLite(data, field string) string {
-	return `nullif((SELECT CASE typeof(m.atom) WHEN 'real' THEN ` + numberText("m") + ` ELSE m.value||'' END FROM json_each(` + ifValid(data) + `,'$.context') m` +
-		` WHERE m.key=` + field + ` COLLATE NOCASE AND m.type<>'null' ORDER BY m.id DESC),'')`
+	key := `WHEN typeof(m.atom)='real' THEN ` + numberText("m") + ` ELSE nullif(m.value||'','')`
+	return ofLastMember(key, ifValid(data)+`,'$.context'`, `=`+field+` COLLATE NOCASE`)
+}
+
+// ofLastMember returns a subquery of SQLite for the branches of a CASE. They see, as m, the last member of an object that
+// is not null, and whose name passes a test. object is the arguments of json_each.
+//
+// The aggregate selects that row, and costs less than sorting.
+func ofLastMember(branches, object, test string) string {
+	return `(SELECT CASE WHEN max(m.id) IS NULL THEN NULL ` + branches + ` END FROM json_each(` + object + `) m WHERE m.key` + test + ` AND m.type<>'null')`
 }
 
 // ifValid returns the text of a document, or null if another service has stored something that is not JSON.

@@ -77,8 +77,7 @@ type element struct {
 func elementSQLite(data string) element {
 	object := `coalesce(r.object,` + ifValid(data) + `),CASE WHEN r.object IS NULL THEN '$.context' ELSE '$' END`
 	// A path finds the first of several members with one name, so it serves only where the row's own value would not do.
-	member := `(SELECT CASE WHEN typeof(m.atom) IN ('text','integer') THEN json_array(m.atom) ELSE ` + asArray("m") + ` END FROM json_each(` + object + `) m` +
-		` WHERE m.key GLOB substr(r.steps,4,instr(r.steps,';')-4) AND m.type<>'null' ORDER BY m.id DESC)`
+	member := ofLastMember(`WHEN typeof(m.atom) IN ('text','integer') THEN json_array(m.atom) ELSE `+asArray("m"), object, ` GLOB substr(r.steps,4,instr(r.steps,';')-4)`)
 	return element{
 		from: `json_each(coalesce(` + member + `,CASE WHEN ` + stepIsSlice + ` THEN '[[]]' ELSE '[null]' END),CASE WHEN ` + stepIsSlice + ` THEN '$[0]' ELSE '$' END) e` +
 			` WHERE (` + stepIsSlice + ` OR e.key=0)`,

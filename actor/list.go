@@ -66,11 +66,9 @@ type batchSizer struct {
 
 // observe takes a successful small query, and returns the size for the next batches.
 func (s *batchSizer) observe(done *scan) int {
-	var rowCount int
+	rowCount := len(done.page.items)
 	switch result := done.result.(type) {
 	case store.Page:
-		rowCount = len(result.Items)
-	case partlyLoaded:
 		rowCount = len(result.Items)
 	case store.Count:
 		rowCount = result.N
@@ -128,7 +126,7 @@ func runSmallQueries(ctx context.Context, st *store.Store, ops []*readOp[*scan])
 			op.value.result = totals[0]
 			totals = totals[1:]
 		case op.key.kind == listAndLoad:
-			op.value.result = partlyLoaded{loaded[0].Page, loaded[0].Executions}
+			op.value.page = newLoadedPage(loaded[0].Page, loaded[0].Executions)
 			loaded = loaded[1:]
 		default:
 			op.value.result = pages[0].Page

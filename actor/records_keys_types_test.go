@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"net/netip"
 	"strings"
 	"testing"
 	"time"
@@ -80,6 +81,11 @@ func (c keysCase) aKeyThatIsNotStoredIsRefused() {
 		c.wantIs(renamed.EnsureUnique(ctx, key), store.ErrInvalid)
 	}
 	c.must(renamed.EnsureUnique(ctx, "Team"))
+
+	type nested struct {
+		Peer struct{ Host netip.AddrPort } `json:",omitzero"`
+	}
+	c.must(RecordsOf[nested](c.s, c.definition).EnsureUnique(ctx, "Peer.Host"))
 
 	type twins struct{ ID, Id string }
 	err := RecordsOf[twins](c.s, c.definition).EnsureIndex(ctx, "ID")

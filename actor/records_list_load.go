@@ -24,10 +24,13 @@ type loadedPage struct {
 	next  string
 }
 
-// partlyLoaded is a page with the executions that have come with the list. executions has an element for each item.
-type partlyLoaded struct {
-	store.Page
-	executions []*store.Execution
+// newLoadedPage takes a page of a list, and for each item the execution that has come with it, or nil.
+func newLoadedPage(listed store.Page, executions []*store.Execution) loadedPage {
+	page := loadedPage{items: make([]loadedItem, len(listed.Items)), next: listed.Next}
+	for i := range page.items {
+		page.items[i] = loadedItem{id: listed.Items[i].ID, listed: &listed.Items[i], execution: executions[i]}
+	}
+	return page
 }
 
 // loadedItem is an execution of a page, or the reason why its row cannot be loaded.
@@ -45,48 +48,40 @@ func (s *Store) listAndLoad(ctx context.Context, q store.ListQuery) *Future[load
 		return Failed[loadedPage](err)
 	}
 	q = snapshotOf(q)
-	r := newReadFuture(ctx, s.scans.delayReason(), func(done *scan) loadedPage {
-		page, _ := done.result.(loadedPage) // A scan that has failed has no such page.
-		return page
-	})
-	value := &scan{
-		run: func(ctx context.Context) (any, error) {
-			pages, _, err := hidden.Of(s.st).ListAndCount(ctx, q.Consistency, nil, nil, q)
-			if err != nil {
-				return nil, err
-			}
-			return partlyLoaded{pages[0].Page, pages[0].Executions}, nil
-		},
-		small:  s.ifSmall(smallQuery{ListQuery: q}),
-		filter: &q,
+	r := newReadFuture(ctx, s.scans.delayReason(), func(done *scan) loadedPage { return done.page })
+	value := &scan{small: s.ifSmall(smallQuery{ListQuery: q}), filter: &q}
+	value.run = func(ctx context.Context) (any, error) {
+		pages, _, err := hidden.Of(s.st).ListAndCount(ctx, q.Consistency, nil, nil, q)
+		if err == nil {
+			value.page = newLoadedPage(pages[0].Page, pages[0].Executions)
+		}
+		return nil, err
 	}
 	s.scans.submit(ctx, readKey{listAndLoad, fmt.Sprintf("%#v", q), ""}, s.try, r, value)
 	return &r.Future
 }
 
-// loadPages finishes the scans at the given indexes of ops, whose results are [partlyLoaded]. It loads the missing
-// executions of all those pages together, at most maxBatch in a request, and replaces each result with a [loadedPage].
+// loadPages finishes some scans that have listed their pages. It loads the missing executions of all those pages together,
+// at most maxBatch in a request. listed has the scans' indexes in ops.
 func loadPages(ctx context.Context, st *store.Store, maxBatch int, ops []*readOp[*scan], listed []int, report func(i int, err error)) {
-	pages := make([]loadedPage, len(listed))
 	var missing []*loadedItem
-	for n, i := range listed {
-		page := ops[i].value.result.(partlyLoaded)
-		labels := slices.DeleteFunc(slices.Clone(ops[i].value.filter.Labels), isKeyLabel)
-		items := make([]loadedItem, len(page.Items))
-		for k := range items {
-			items[k] = loadedItem{id: page.Items[k].ID, listed: &page.Items[k], labels: labels, execution: page.executions[k]}
-			if items[k].execution == nil {
-				missing = append(missing, &items[k])
+	for _, i := range listed {
+		sc := ops[i].value
+		labels := slices.DeleteFunc(slices.Clone(sc.filter.Labels), isKeyLabel)
+		for k := range sc.page.items {
+			if item := &sc.page.items[k]; item.execution == nil {
+				item.labels = labels
+				missing = append(missing, item)
 			}
 		}
-		pages[n] = loadedPage{items, page.Next}
 	}
 	for batch := range slices.Chunk(missing, maxBatch) {
 		loadItems(ctx, st, batch)
 	}
-	for n, i := range listed {
-		loaded, err := pages[n].selectedBy(st, ops[i].value.filter)
-		ops[i].value.result = loaded
+	for _, i := range listed {
+		sc := ops[i].value
+		var err error
+		sc.page, err = sc.page.selectedBy(st, sc.filter)
 		report(i, err)
 	}
 }

@@ -14,8 +14,11 @@ type scan struct {
 	run      func(context.Context) (any, error) // sends the scan in a request of its own
 	small    *smallQuery                        // nil unless the scan is a list or a count that may be batched
 	isLookup bool                               // see scan_lookups.go
-	filter   *store.ListQuery                   // of a scan that also loads
 	result   any
+
+	// A list of records has these instead of a result.
+	filter *store.ListQuery
+	page   loadedPage
 }
 
 // newScans returns the queue of scans. It is separate from that of loads, so a slow scan delays no load.

@@ -5,7 +5,6 @@ import (
 	"regexp"
 	"slices"
 	"strings"
-	"sync"
 	"unicode"
 	"unicode/utf8"
 
@@ -212,24 +211,20 @@ func inAnyCase(name string) string {
 	return string(pattern)
 }
 
-// specs has the results of [Field.Spec], by name. Those names come from declarations and from programs' types.
-var specs sync.Map
+var specs memo[string, Spec]
 
 // Spec returns the parts of the field's keys, which the caller must not modify. A plain key is one text.
 func (f Field) Spec() (Spec, error) {
 	if f.Form() == Plain {
 		return Spec{{Name: Escape(f.Name), Kind: Text}}, nil
 	}
-	if known, ok := specs.Load(f.Name); ok {
-		return known.(Spec), nil
+	return specs.get(f.Name, parseName)
+}
+
+func parseName(name string) (Spec, error) {
+	spec, err := Parse(name)
+	if err == nil && (!spec.HasKinds() || spec.String() != name) {
+		return nil, refuseKey(name, "lacks the kinds of its fields")
 	}
-	spec, err := Parse(f.Name)
-	if err != nil {
-		return nil, err
-	}
-	if !spec.HasKinds() || spec.String() != f.Name {
-		return nil, refuseKey(f.Name, "lacks the kinds of its fields")
-	}
-	specs.Store(f.Name, spec)
-	return spec, nil
+	return spec, err
 }

@@ -7,7 +7,6 @@ import (
 	"reflect"
 	"slices"
 	"strings"
-	"sync"
 	"time"
 	"unicode/utf8"
 
@@ -44,21 +43,22 @@ type typeAndText struct {
 	text string
 }
 
-var typedKeys sync.Map // from a typeAndText to a *Typed
+var typedKeys memo[typeAndText, *Typed]
 
 // Bind finds the fields of a key in a type.
 func Bind(t reflect.Type, text string) (*Typed, error) {
-	if known, ok := typedKeys.Load(typeAndText{t, text}); ok {
-		return known.(*Typed), nil
-	}
-	spec, err := Parse(text)
+	return typedKeys.get(typeAndText{t, text}, bind)
+}
+
+func bind(key typeAndText) (*Typed, error) {
+	spec, err := Parse(key.text)
 	if err != nil {
 		return nil, err
 	}
-	k := &Typed{root: jsontype.Of(t), spec: slices.Clone(spec), fields: make([]typedField, len(spec))}
+	k := &Typed{root: jsontype.Of(key.of), spec: slices.Clone(spec), fields: make([]typedField, len(spec))}
 	for i := range spec {
 		if reason := k.bindField(i); reason != "" {
-			return nil, refuseKey(text, fmt.Sprintf("has the field %q, which %s", unescape(spec[i].Name), reason))
+			return nil, refuseKey(key.text, fmt.Sprintf("has the field %q, which %s", unescape(spec[i].Name), reason))
 		}
 	}
 	if err := k.spec.check(); err != nil {
@@ -68,7 +68,6 @@ func Bind(t reflect.Type, text string) (*Typed, error) {
 	if f := k.fields[0]; spec.MayBePlain() && len(f.path) == 1 && !k.spec[0].IsSlice && f.isTextOrInteger(k.spec[0].Kind) {
 		k.Name = spec[0].Name
 	}
-	typedKeys.Store(typeAndText{t, text}, k)
 	return k, nil
 }
 

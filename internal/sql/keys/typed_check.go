@@ -55,7 +55,7 @@ func (k *Typed) isWritten(i int) (isWritten bool) {
 	}
 	setSample(v)
 	text, err := strictjson.Marshal(record.Interface())
-	isLeftOut := v.IsZero() && k.fields[i].omitsZero
+	isLeftOut := v.IsZero() && k.fields[i].mayBeOmitted()
 	if err != nil || isLeftOut || k.jsonOf(&k.fields[i], v) == null {
 		return true
 	}
@@ -89,6 +89,10 @@ func setSample(v reflect.Value) {
 func (k *Typed) FillsGaps() bool {
 	last := len(k.fields) - 1
 	f := k.fields[last]
-	isOmitted := f.omitsZero || f.isOptional || slices.ContainsFunc(f.path[:len(f.path)-1], func(outer *jsontype.Field) bool { return outer.OmitZero })
-	return !isOmitted && !k.spec[last].IsSlice && !isEmpty(f.zero)
+	return !f.mayBeOmitted() && !f.isOptional && !k.spec[last].IsSlice && !isEmpty(f.zero)
+}
+
+// mayBeOmitted reports whether the type leaves out the field's zero value, or a struct around it that is zero.
+func (f typedField) mayBeOmitted() bool {
+	return f.omitsZero || slices.ContainsFunc(f.path[:len(f.path)-1], func(outer *jsontype.Field) bool { return outer.OmitZero })
 }

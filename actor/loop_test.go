@@ -652,3 +652,26 @@ func TestDistantLoopsAreFastAndThenIdle(t *testing.T) {
 		})
 	}
 }
+
+func TestAFailingTimerIsReportedUntilItFires(t *testing.T) {
+	withLoopCase(t, func(c *loopCase) {
+		scheduleAll(c.T, c.invoices, "due", time.Now(), "a")
+		var isFixed atomic.Bool
+		runTimers(c.T, c.process().invoices, func(*invoice, *store.Commit) error {
+			if isFixed.Load() {
+				return nil
+			}
+			return errFunds
+		})
+		pass(6 * time.Second)
+		queue := polling.Queue{Table: polling.TimersTable, Definition: "invoice", Name: "due"}
+		if got := c.reports(); len(got) != 1 || got[0].Queue != queue || !strings.Contains(got[0].Failure.Error, errFunds.Error()) {
+			c.Errorf("the reports are %+v", got)
+		}
+		isFixed.Store(true)
+		pass(time.Minute)
+		if got := c.reports(); len(got) != 0 {
+			c.Errorf("after the fix, the reports are %+v", got)
+		}
+	})
+}

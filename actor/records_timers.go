@@ -23,7 +23,8 @@ import (
 // ErrInvalid, because that timer would be lost.
 //
 // After an error or a panic, the timer stays, and is tried again after pauses that grow to a minute. It holds up no other
-// timer. Failures are logged once a minute, and each is passed to the callback of [WithOnFailure].
+// timer. Failures are logged once a minute, and shown by "quorate status" and the web UI. Each is passed to the callback
+// of [WithOnFailure].
 //
 // RunTimers polls four times a second, and judges by this process's clock what is due. A poll writes nothing, and reads at
 // most 2,000 due timers of all definitions. So each 1,000 that remain overdue can delay a retry, or a timer that is scheduled
@@ -84,6 +85,8 @@ func checkOptionalName(field, name string) error {
 
 func (t *timerLoop) run(ctx context.Context, l *loop) error {
 	t.loop = l
+	stopReporter := t.reporter.start(ctx, polling.Queue{Table: polling.TimersTable, Definition: t.timers.Definition, Name: t.timers.Name})
+	defer stopReporter()
 	for ctx.Err() == nil {
 		if hasMore := t.step(ctx); !hasMore {
 			retry.Sleep(ctx, loopInterval)
@@ -98,6 +101,9 @@ func (t *timerLoop) run(ctx context.Context, l *loop) error {
 
 // step polls once, and fires what it finds. It reports whether more timers may be due.
 func (t *timerLoop) step(ctx context.Context) (hasMore bool) {
+	if len(t.firings) > 0 {
+		t.reporter.noteWork()
+	}
 	if len(t.firings) >= maxFirings {
 		return t.collect(ctx, nil) > 0
 	}
@@ -108,6 +114,7 @@ func (t *timerLoop) step(ctx context.Context) (hasMore bool) {
 	var started []*UpdateFuture
 	for _, timer := range found.Rows {
 		if ctx.Err() == nil && t.isReady(timer) {
+			t.reporter.noteWork()
 			t.firings[timer] = t.fire(ctx, timer)
 			started = append(started, t.firings[timer])
 		}
@@ -116,6 +123,9 @@ func (t *timerLoop) step(ctx context.Context) (hasMore bool) {
 	if found.EndsSweep {
 		maps.DeleteFunc(t.failed, func(timer polling.Timer, f failedTimer) bool { return f.seenIn < t.sweeps && t.firings[timer] == nil })
 		t.sweeps++
+	}
+	if len(t.failed) == 0 {
+		t.reporter.clearFailure()
 	}
 	return found.IsBehind || fired > 0 && !found.EndsSweep
 }
@@ -178,6 +188,7 @@ func (t *timerLoop) collect(ctx context.Context, awaited []*UpdateFuture) (fired
 		t.failed[timer] = failedTimer{failures: failures, retryAt: time.Now().Add(retryPause(failures)), seenIn: t.sweeps}
 		if failures > 1 || !isTimerGone(err) {
 			t.warn(ctx, "a timer failed, and will be retried", "id", timer.ID, "failures", failures, "error", err)
+			t.reporter.noteFailure(err, polling.Failure{Since: timer.FireAt})
 		}
 	}
 	return fired

@@ -16,6 +16,8 @@ type Stats struct {
 	Writes, Reads, Scans LaneStats
 	// Updates is the number of transactions, updates and removals whose futures have not resolved.
 	Updates int
+	// Caches adds up the store's open caches. Its Age is that of the oldest, and its Requests include those of closed ones.
+	Caches CacheStats
 	// Outcomes counts what happened to writes.
 	Outcomes store.Stats
 }
@@ -29,6 +31,7 @@ func (s *Store) Stats() Stats {
 		Reads:    s.loadStats(),
 		Scans:    s.scans.stats(),
 		Updates:  len(s.updates.room),
+		Caches:   s.watchers.records.caches.stats(),
 		Outcomes: outcomes,
 	}
 }

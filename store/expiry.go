@@ -40,9 +40,12 @@ func (x expiry) Now(ctx context.Context) (now time.Time, err error) {
 	return now, err
 }
 
+// LastNow returns the database's time by the latest reading of its clock. It does not block.
+func (x expiry) LastNow() time.Time { return x.s.clock.Last().TimeOfDay() }
+
 // HasEnded reports whether a loaded execution has expired. It does not block, because its load has read the clock.
 func (x expiry) HasEnded(e *Execution) bool {
-	return !e.ExpiresAt.IsZero() && !x.s.clock.Last().TimeOfDay().Before(e.ExpiresAt)
+	return !e.ExpiresAt.IsZero() && !x.LastNow().Before(e.ExpiresAt)
 }
 
 // expiryMicros returns the time of expiry in microseconds since 1970, or 0 for none.

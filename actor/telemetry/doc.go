@@ -68,6 +68,13 @@
 //	quorate.store.queue.length {operation} operations that are queued or in flight
 //	quorate.store.queue.age    s           time since the oldest of them was accepted
 //
+// These add up the caches of typed records in the same stores.
+//
+//	quorate.cache.records  {record}  records in memory
+//	quorate.cache.size     By        their estimated memory
+//	quorate.cache.age      s         time since the oldest cache was known to be current; it grows while nobody reads
+//	quorate.cache.requests {request} requests to the database
+//
 // # Traces
 //
 // Each run of a handler is the root span of a trace, named by definition and handler. It has an error if the

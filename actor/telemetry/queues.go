@@ -14,7 +14,7 @@ import (
 	"github.com/quorate/quorate/internal/base/overload"
 )
 
-// ObserveQueues reports the length and age of a store's queues until the store is closed. Call it
+// ObserveQueues reports the length and age of a store's queues, and its caches, until the store is closed. Call it
 // for a store without a fleet. A fleet calls it for its own store.
 func (t *Observer) ObserveQueues(s *actor.Store) {
 	q := &t.queues
@@ -55,18 +55,22 @@ func (q *queues) openStores() []*actor.Store {
 	return slices.Clone(q.stores)
 }
 
-// queueDepths adds up the queues of the observers' open stores, by name. A store with several observers counts once.
-func queueDepths(siblings []*Observer) map[string]overload.Depth {
-	var stores []*actor.Store
+// distinctStores returns the observers' open stores. A store with several observers occurs once.
+func distinctStores(siblings []*Observer) (stores []*actor.Store) {
 	for _, t := range siblings {
-		stores = append(stores, t.queues.openStores()...)
-	}
-	sums := make(map[string]overload.Depth)
-	for i, s := range stores {
-		isCounted := slices.ContainsFunc(stores[:i], func(other *actor.Store) bool { return isSame(other, s) })
-		if isCounted {
-			continue
+		for _, s := range t.queues.openStores() {
+			if !slices.ContainsFunc(stores, func(other *actor.Store) bool { return isSame(other, s) }) {
+				stores = append(stores, s)
+			}
 		}
+	}
+	return stores
+}
+
+// queueDepths adds up the queues of the observers' open stores, by name.
+func queueDepths(siblings []*Observer) map[string]overload.Depth {
+	sums := make(map[string]overload.Depth)
+	for _, s := range distinctStores(siblings) {
 		writes, reads := hidden.Of(s).Depths()
 		sums["writes"] = sums["writes"].Plus(writes)
 		sums["reads"] = sums["reads"].Plus(reads)

@@ -63,7 +63,7 @@ func New(opts ...Option) *Observer {
 	register(t)
 	*hidden.Of(&t.aroundSteps) = t.traceStep
 	m := o.meters.Meter(scope)
-	if err := errors.Join(t.metrics.create(m), t.status.create(m, t.siblings), createQueueGauges(m, t.siblings)); err != nil {
+	if err := errors.Join(t.metrics.create(m), t.status.create(m, t.siblings), createQueueGauges(m, t.siblings), createCacheMetrics(m, t.siblings)); err != nil {
 		otel.Handle(err)
 	}
 	return t

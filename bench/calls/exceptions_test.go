@@ -32,7 +32,7 @@ var exempt = map[string][]string{
 // unmeasured lists, by reason, the calls that take a context and have no row.
 var unmeasured = map[string][]string{
 	"opens, closes, checks or migrates, once per process": {
-		"actor.Log.Close", "actor.Open", "actor.Records.EnsureIndex", "actor.Records.EnsureUnique", "actor.Store.Close",
+		"actor.Log.Close", "actor.Open", "actor.Records.Cache", "actor.Records.EnsureIndex", "actor.Records.EnsureUnique", "actor.Store.Close",
 		"coordination.New", "coordination.Provider.Close",
 		"fleet.Fleet.Close", "fleet.Fleet.Ready", "fleet.Open", "flow.Check",
 		"store.Migrate", "store.MigrateDown", "store.New", "store.Open", "workspace.New",

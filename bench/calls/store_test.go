@@ -124,6 +124,15 @@ func recordCalls(m *meter) {
 	m.row("actor.Records.List/sorted", func(i int) error { return await(set.List(ctx, set.Where("V desc", id("key", i)))) })
 	m.row("actor.Records.Count", func(i int) error { return await(set.Count(ctx, set.Where("V desc", id("key", i)))) })
 	m.row("actor.Records.RemoveAll", func(i int) error { return errOf(set.RemoveAll(ctx, set.Where("V desc", id("key", i)))) })
+
+	cache, err := set.Cache(ctx, actor.CacheConfig{})
+	if err != nil {
+		m.Fatal(err)
+	}
+	defer cache.Close()
+	m.row("actor.Cache.Load", func(i int) error { return errOf(cache.Load(ctx, id("taker", i))) })
+	m.row("actor.Cache.LoadBy", func(i int) error { return errOf(cache.LoadBy(ctx, "V", id("free", i))) })
+	m.row("actor.Cache.Snapshot", func(int) error { return errOf(cache.Snapshot(ctx)) })
 }
 
 func storeCalls(m *meter) {

@@ -14,6 +14,8 @@
 //     all, as their callers were told, and none may ever see a wrong total;
 //   - a watcher of those accounts in each client must never see a wrong total or
 //     lose its position, and must end with the balances that are stored;
+//   - a cache of them in each client must never show a wrong total, or an older
+//     version than any client has seen before;
 //   - every future must have resolved within the store's time limit, and a
 //     caller that is alone with its execution must never see a conflict.
 //

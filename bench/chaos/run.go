@@ -38,6 +38,7 @@ type run struct {
 	ledger  ledger
 	procs   []*process
 	mirrors []*mirror
+	seen    seenVersions
 
 	mu  sync.Mutex
 	hot []execution // that all callers fight over
@@ -128,6 +129,7 @@ func (r *run) load(ctx context.Context, cl cluster) {
 		m := &mirror{accounts: actor.RecordsOf[account](p.async, "account"), balances: make(map[string]int64)}
 		r.mirrors = append(r.mirrors, m)
 		all.Go(func() { r.follow(ctx, m, false /* untilComplete */) })
+		all.Go(func() { r.readCache(ctx, p) })
 	}
 	for i, p := range r.procs[r.cfg.processes:] {
 		c := &caller{run: r, p: p, rng: r.cfg.Rand(i + 500)}
@@ -204,7 +206,7 @@ func (r *run) judge(ctx context.Context, cl cluster) error {
 			r.report.Violated(notLinearizable+": execution %s: %s", r.journal.ids[i], why)
 		}
 	}
-	r.report.Require(1, "commits: acknowledged", "loads: acknowledged", "sendings: acknowledged", "transfers: acknowledged", "complete batches of watchers")
+	r.report.Require(1, "commits: acknowledged", "loads: acknowledged", "sendings: acknowledged", "transfers: acknowledged", "complete batches of watchers", "snapshots of caches")
 	r.report.Count("executions whose histories were checked", len(histories))
 	r.report.Count("milliseconds without an acknowledged commit, at most", int(r.gap.longest.Milliseconds()))
 	return nil

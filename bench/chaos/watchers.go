@@ -29,6 +29,7 @@ func (r *run) follow(ctx context.Context, m *mirror, untilComplete bool) {
 		}
 		for _, record := range changes.Records {
 			m.balances[record.ID] = record.Value.Balance
+			r.seen.note(record)
 		}
 		m.position = changes.Position
 		if !changes.Complete {

@@ -5,20 +5,15 @@ package main
 import (
 	"bytes"
 	"context"
-	"errors"
 	"io"
-	"maps"
 	"net/http"
 	"slices"
-	"sync"
-	"sync/atomic"
 	"testing"
 	"time"
 
 	"github.com/quorate/quorate/actor"
 	"github.com/quorate/quorate/client"
 	"github.com/quorate/quorate/client/rqlited"
-	"github.com/quorate/quorate/internal/base/retry"
 	"github.com/quorate/quorate/internal/testing/testkit"
 )
 
@@ -28,31 +23,24 @@ func TestThreeCachesSurviveAKilledLeaderAndARestore(t *testing.T) {
 	defer cancel()
 	cluster := must(rqlited.Start(ctx, rqlited.Options{Binary: testkit.Rqlited(t)}))
 	defer cluster.Close()
-	var caches [3]atomic.Pointer[map[string]Flag]
-	var followers sync.WaitGroup
+	var caches [3]*actor.Cache[Flag]
 	var flags *actor.Records[Flag]
 	for i := range caches {
 		s := must(actor.Open(ctx, client.Cluster(cluster.URLs())))
 		defer s.Close(ctx)
-		own := actor.RecordsOf[Flag](s, "flag")
-		flags = own
-		followers.Go(func() {
-			err := follow(ctx, own, func(all map[string]Flag) { caches[i].Store(&all) })
-			if !errors.Is(err, context.Canceled) {
-				t.Error(err)
-			}
-		})
+		flags = actor.RecordsOf[Flag](s, "flag")
+		caches[i] = must(flags.Cache(ctx, actor.CacheConfig{}))
 	}
-	defer followers.Wait()
-	defer cancel()
 	addAndExpect := func(id string, want ...string) {
 		t.Helper()
 		must(flags.Save(ctx, actor.Record[Flag]{ID: id}).Await(ctx))
-		for i := range caches {
-			for all := caches[i].Load(); all == nil || !slices.Equal(slices.Sorted(maps.Keys(*all)), want); all = caches[i].Load() {
-				if !retry.Sleep(ctx, 10*time.Millisecond) {
-					t.Fatalf("cache %d has %v, want %v", i, all, want)
-				}
+		for i, cache := range caches {
+			var got []string
+			for flag, err := range must(cache.Snapshot(ctx)).All("") {
+				got = append(got, must(flag, err).ID)
+			}
+			if !slices.Equal(got, want) {
+				t.Fatalf("cache %d has %v, want %v", i, got, want)
 			}
 		}
 	}

@@ -13,6 +13,6 @@ func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
 func Example() {
 	main()
 	// Output:
-	// at first: map[old-checkout:{true}]
-	// after the switch: map[new-checkout:{true}]
+	// at first: false
+	// after the switch: true
 }

@@ -56,7 +56,7 @@ func (h *Hub) join(db query.Store, log *slog.Logger, definition string) *poller 
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	if !h.IsWatched() {
-		h.poller.Store(startPoller(reader{db, &h.markers}, log))
+		h.poller.Store(startPoller(reader{db, &h.markers, func() {}}, log))
 	}
 	p := h.poller.Load()
 	p.addWatchers(definition, 1)

@@ -45,10 +45,11 @@ func must(t testing.TB, err error) {
 type database struct {
 	source  engine.Source
 	cluster *rqlitetest.Cluster // if it is simulated
+	isFile  bool
 }
 
 func newSQLite(t *testing.T) database {
-	return database{source: sqlite.File(filepath.Join(t.TempDir(), "test.db"))}
+	return database{source: sqlite.File(filepath.Join(t.TempDir(), "test.db")), isFile: true}
 }
 
 func newSimulated(t *testing.T) database {

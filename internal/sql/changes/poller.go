@@ -107,7 +107,7 @@ func (p *poller) committed(definition string) {
 
 // next returns the read of a watcher's next page, and waits out an outage. If its last read was complete, the watcher is
 // idle, and waits for news.
-func (p *poller) next(ctx context.Context, at cursor, last *read) (*read, error) {
+func (p *poller) next(ctx context.Context, at cursor, last *lastRead) (*read, error) {
 	for {
 		r, err := p.await(ctx, at, last)
 		if ctx.Err() != nil || !mayPass(err) { // The poller pauses between the tries.
@@ -116,10 +116,10 @@ func (p *poller) next(ctx context.Context, at cursor, last *read) (*read, error)
 	}
 }
 
-func (p *poller) await(ctx context.Context, at cursor, last *read) (*read, error) {
+func (p *poller) await(ctx context.Context, at cursor, last *lastRead) (*read, error) {
 	key := readKey{
 		position: at.String(), unlisted: at.unlisted.digest(), listed: at.listed, stage: at.stage,
-		isFirst: last == nil, isIdle: last != nil && last.page.isComplete,
+		isFirst: last == nil, isIdle: last != nil && last.isComplete,
 	}
 	p.mu.Lock()
 	r := p.reads[key]

@@ -17,6 +17,12 @@ var pageRows int64 = 4096
 // responseBytes bounds the records of all pages in one response. The last record of each page may exceed it.
 const responseBytes = 8 << 20
 
+// A page may double its rows and its bytes so often.
+const (
+	maxRowDoublings  = 8
+	maxByteDoublings = 3
+)
+
 // Row is a record's id with its row of executions. Several watchers may share it.
 type Row struct {
 	ID string
@@ -39,10 +45,13 @@ const (
 // cursor tells what a watcher reads next. Copies share the position's map, which is never modified.
 type cursor struct {
 	position
-	stage    stage
-	unlisted selection // Its first prefix is being listed.
-	listed   string    // the last id of the listing
+	stage     stage
+	unlisted  selection // Its first prefix is being listed.
+	listed    string    // the last id of the listing
+	doublings int       // of the page's limits
 }
+
+func (c cursor) maxRows() int64 { return pageRows << c.doublings }
 
 // page is the result of one read.
 type page struct {
@@ -70,7 +79,7 @@ func (c cursor) probed() []any {
 func (c cursor) statements(d engine.Dialect, maxBytes int) []engine.Statement {
 	sql, definition := &dialects[d], engine.Text(c.Definition)
 	state := engine.Statement{Name: "watch state", SQL: sql.state, Args: []engine.Value{definition, engine.Text(c.Mark.Token)}}
-	args := []engine.Value{definition, engine.Int(pageRows), engine.Int(int64(maxBytes))}
+	args := []engine.Value{definition, engine.Int(c.maxRows()), engine.Int(int64(maxBytes) << min(c.doublings, maxByteDoublings))}
 	if c.stage != following {
 		return []engine.Statement{state, c.listStatement(sql, args)}
 	}
@@ -106,7 +115,7 @@ func (c cursor) pageOf(d engine.Dialect, state query.Row, found []query.Row) pag
 	var isCut bool
 	if len(found) > 0 {
 		selected := found[0].Int(2)
-		isCut = selected >= pageRows || selected > int64(len(found))
+		isCut = selected >= c.maxRows() || selected > int64(len(found))
 		p.rows = sortedRows(found)
 		last = p.rows[len(p.rows)-1]
 	}

@@ -31,19 +31,21 @@ func mayPass(err error) bool {
 // Persist repeats a request until it succeeds, ctx ends, or the database gives an error that will not pass.
 func Persist(ctx context.Context, request func() error) error {
 	for pauses := retry.Pauses(); ; {
-		if err := request(); !mayPass(err) {
+		err := request()
+		if !mayPass(err) {
 			return err
 		}
 		if !retry.Sleep(ctx, pauses.NextBackOff()) {
-			return retry.Ended(ctx)
+			return fmt.Errorf("%w, after: %v", retry.Ended(ctx), failure.Why(err))
 		}
 	}
 }
 
 // reader sends the requests of reads. It is safe for concurrent use.
 type reader struct {
-	db      query.Store
-	markers *sync.Map // a [marker] for each definition
+	db        query.Store
+	markers   *sync.Map // a [marker] for each definition
+	onRequest func()
 }
 
 // withNews returns those of some reads whose last page was complete that may now have another. It takes one small
@@ -57,6 +59,7 @@ func (rd reader) withNews(ctx context.Context, reads []*read) ([]*read, error) {
 		positions[i] = r.at.probed()
 	}
 	text, _ := json.Marshal(positions) // cannot fail for these types
+	rd.onRequest()
 	rows, err := query.Rows(ctx, rd.db, "watch probe", rd.sql().probe, engine.Text(string(text)))
 	if err != nil && !mayPass(err) {
 		return reads, nil // Reading their pages shows why.
@@ -120,6 +123,7 @@ func (rd reader) readPages(ctx context.Context, reads []*read, isPoll bool) erro
 	for _, r := range reads {
 		stmts = append(stmts, r.at.statements(dialect, responseBytes/len(reads))...)
 	}
+	rd.onRequest()
 	results, err := query.All(ctx, rd.db, stmts...)
 	if err != nil {
 		return err
@@ -156,6 +160,7 @@ func (rd reader) mark(ctx context.Context, pages map[string][]*page) {
 		before, _ := rd.markers.LoadOrStore(definition, marker{})
 		markers[i], stmts[i] = before.(marker).next(eng.Traits().Dialect, clock.Now(eng), pages[definition])
 	}
+	rd.onRequest()
 	results, writeErr := write(ctx, rd.db, stmts...)
 	for i, definition := range definitions {
 		m, err := markers[i], writeErr

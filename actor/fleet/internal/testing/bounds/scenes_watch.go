@@ -31,7 +31,7 @@ func (w *world) playWatch() {
 		w.ok(err)
 		break
 	}
-	follower := must(changes.NewFollower(st, changes.Subject{Definition: "watched"}))
+	follower := must(changes.NewFollower(st, changes.Subject{Definition: "watched"}, func() {}))
 	for range 3 { // a listing, a page without news, and a probe
 		must(follower.Next(w.ctx))
 	}

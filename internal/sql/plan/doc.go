@@ -58,6 +58,6 @@
 //     in emitPostgres
 //   - store/commit.go and store/side_effects.go: its field in Commit, its line in Join, and how it is checked and encoded
 //   - store/joint.go: how the rows of several changes are merged
-//   - store/schema.go: its table
+//   - internal/sql/schema: its table
 //   - store/storetest/case_commit.go: what it promises
 package plan

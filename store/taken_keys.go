@@ -3,6 +3,7 @@ package store
 import (
 	"cmp"
 	"errors"
+	"slices"
 
 	"github.com/quorate/quorate/internal/base/heldup"
 	"github.com/quorate/quorate/internal/sql/declared"
@@ -109,6 +110,8 @@ func (h *keyHolders) claimOfKey(w *Write, read *Read) claim {
 	case err != nil, h.writers[read.exec.ID] == w:
 		return claimIsFree
 	case h.writers[read.exec.ID] != nil, expiry{h.s}.HasEnded(read.exec):
+		return claimIsDoubtful
+	case !slices.Contains(read.key.Field.UniqueIn(read.exec.Context.Raw()), read.key.Value): // It has changed while the triggers were off.
 		return claimIsDoubtful
 	}
 	return claimIsRefused

@@ -128,7 +128,8 @@ func (s *Selection) bound(name string, value any, isLeast bool) error {
 		encoded = endOf(encoded)
 	}
 	for i := range s.Ranges {
-		if r := &s.Ranges[i]; isLeast == isInverted {
+		r := &s.Ranges[i]
+		if isLeast == isInverted {
 			r.Before = r.Prefix + encoded
 		} else {
 			r.From = r.Prefix + encoded

@@ -64,7 +64,8 @@ func (p *Plan) emitAbsentKeys(isAfterSwaps bool) {
 	var byForm [keys.Forms][]keys.Key
 	for _, j := range p.joints {
 		for _, absent := range j.AbsentKeys {
-			if form := absent.Field.Form(); !isAfterSwaps || !absent.IsTaken {
+			if !isAfterSwaps || !absent.IsTaken {
+				form := absent.Field.Form()
 				byForm[form] = append(byForm[form], absent.Key)
 			}
 		}

@@ -31,6 +31,9 @@ const (
 	absent    = -1
 )
 
+// longAgo is the only expiry in a history, so a cell that has one is absent.
+var longAgo = time.Unix(1000, 0)
+
 // cells holds a number for each cell. In the reads and writes of a call, 0 stands for none.
 type cells [cellCount]int
 
@@ -151,9 +154,12 @@ func (h *history) transact(s *Store, random *rand.Rand) (a access, _ error) {
 }
 
 func (h *history) update(records *Records[invoice], i int) (a access, _ error) {
-	_, err := records.Update(h.ctx, h.ids[i], func(v *invoice, _ *store.Commit) error {
+	_, err := records.Update(h.ctx, h.ids[i], func(v *invoice, c *store.Commit) error {
 		a.reads[i], a.writes[i] = v.Number, h.newNumber()
 		v.Number = a.writes[i]
+		if v.Number%4 == 0 {
+			a.writes[i], c.Execution.ExpiresAt = absent, longAgo
+		}
 		return nil
 	}).Await(h.ctx)
 	return orAbsent(a, i, err)
@@ -199,6 +205,9 @@ func (h *history) loadAndSave(records *Records[invoice], i int) {
 	h.record(func() (a access, _ error) {
 		a.reads[i], a.writes[i] = loaded.Value.Number, h.newNumber()
 		loaded.Value.Number = a.writes[i]
+		if a.writes[i]%2 == 0 { // The row stays until a later write or a sweep deletes it.
+			a.writes[i], loaded.ExpiresAt = absent, longAgo
+		}
 		_, err := records.Save(h.ctx, loaded).Await(h.ctx)
 		a.mayBeLost = err != nil
 		// A Save has no receipt, so a duplicated request can look like a conflict once further commits have followed.
@@ -213,7 +222,7 @@ func (h *history) snapshot(s *Store) (a access, _ error) {
 	all, err := s.Sync().LoadMany(h.ctx, h.ids...)
 	for i, e := range all {
 		a.reads[i] = absent
-		if e != nil {
+		if e != nil && e.ExpiresAt.IsZero() {
 			_, decodeErr := e.Context.Get("Number", &a.reads[i])
 			err = errors.Join(err, decodeErr)
 		}

@@ -26,12 +26,16 @@ type service struct {
 	store    *actor.Store
 	invoices *actor.Records[Invoice]
 	counters *actor.Records[Counter]
+	mail     *fleet.Method[Invoice, struct{}]
 }
 
-func newService(s *actor.Store) *service {
-	invoices := actor.RecordsOf[Invoice](s, "invoice")
-	counters := actor.RecordsOf[Counter](s, "counter")
-	return &service{store: s, invoices: invoices, counters: counters}
+func newService(f *fleet.Fleet) *service {
+	return &service{
+		store:    f.Store(),
+		invoices: actor.RecordsOf[Invoice](f.Store(), "invoice"),
+		counters: actor.RecordsOf[Counter](f.Store(), "counter"),
+		mail:     fleet.NewMethod[Invoice, struct{}](f, "mail", fleet.Start),
+	}
 }
 
 // create stores an invoice together with its label, its timer and the job that mails it. It returns the invoice's id.
@@ -53,11 +57,9 @@ func (s *service) create(ctx context.Context, customer string, total int) (strin
 	commit.Labels = []store.Label{{Name: "invoice-customer", Value: customer}}
 	commit.Timers = []store.TimerOp{store.Schedule("due", time.Now().Add(paymentTerm))}
 
-	start, err := store.NewEvent(fleet.Start, invoice) // the job's input
-	if err != nil {
+	if _, err := s.mail.EnqueueIn(commit, invoice); err != nil {
 		return "", err
 	}
-	commit.Sends = []store.Send{{DefinitionID: "mail", ExecutionID: store.NewID(), Event: start}}
 	done, err := s.store.Commit(ctx, commit).Await(ctx)
 	return done.ID, err
 }

@@ -15,7 +15,7 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// These tests check what docs/outbox.md says about committing a record together with a job.
+// These tests commit a record together with a job, as docs/outbox.md does.
 
 const retention = time.Hour
 
@@ -28,6 +28,7 @@ func defineMail(f *fleettest.Fleet) (*fleet.Method[Invoice, struct{}], *atomic.I
 	}, fleet.WithRetention(retention, retention)), mailed
 }
 
+// mailJob is the untyped start of a job, whose id the caller chooses.
 func mailJob(id string) []store.Send {
 	return []store.Send{{DefinitionID: "mail", ExecutionID: id, Event: must(store.NewEvent(fleet.Start, Invoice{Total: 1}))}}
 }
@@ -40,7 +41,7 @@ func TestRetentionDeletesTheJobAndKeepsTheRecord(t *testing.T) {
 		other := must(actor.New(f.Store().Sync()))
 		defer other.Close(ctx)
 		f.Wait()
-		s := newService(other)
+		s := newService(must(fleet.New(other)))
 		id := must(s.create(ctx, "ann", 1200))
 		f.Advance(time.Minute)
 		jobs := store.ListQuery{DefinitionID: "mail"}
@@ -58,10 +59,10 @@ func TestRetentionDeletesTheJobAndKeepsTheRecord(t *testing.T) {
 func TestTheRecordDeduplicatesItsJob(t *testing.T) {
 	fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {
 		_, mailed := defineMail(f)
-		ctx, s := t.Context(), newService(f.Store())
+		ctx, s := t.Context(), newService(f.Fleet)
 		for attempt := range 3 {
 			commit := must(s.invoices.NewCommit(actor.Record[Invoice]{ID: "request-7"}))
-			commit.Sends = mailJob(store.NewID())
+			must(s.mail.EnqueueIn(commit, Invoice{Total: 1}))
 			_, err := f.Store().Commit(ctx, commit).Await(ctx)
 			if attempt == 0 && err != nil || attempt > 0 && !errors.Is(err, store.ErrConflict) {
 				t.Errorf("attempt %d: %v", attempt, err)
@@ -77,7 +78,7 @@ func TestTheRecordDeduplicatesItsJob(t *testing.T) {
 func TestNeitherOnceNorTheIDDeduplicatesTheJob(t *testing.T) {
 	fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {
 		mail, mailed := defineMail(f)
-		ctx, s := t.Context(), newService(f.Store())
+		ctx, s := t.Context(), newService(f.Fleet)
 		const job = "mail-7"
 		for range 2 {
 			must(s.invoices.Upsert(ctx, "invoice-7", func(_ *Invoice, c *store.Commit) error {
@@ -102,7 +103,7 @@ func TestNeitherOnceNorTheIDDeduplicatesTheJob(t *testing.T) {
 func TestAJobWithTheIDOfItsRecordIsParked(t *testing.T) {
 	fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {
 		_, mailed := defineMail(f)
-		ctx, s := t.Context(), newService(f.Store())
+		ctx, s := t.Context(), newService(f.Fleet)
 		const id = "invoice-7"
 		must(s.invoices.Upsert(ctx, id, func(_ *Invoice, c *store.Commit) error {
 			c.Sends = mailJob(id)
@@ -119,11 +120,10 @@ func TestAJobWithTheIDOfItsRecordIsParked(t *testing.T) {
 func TestAJobWaitsUntilItsTime(t *testing.T) {
 	fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {
 		_, mailed := defineMail(f)
-		ctx, s := t.Context(), newService(f.Store())
+		ctx, s := t.Context(), newService(f.Fleet)
 		must(s.invoices.Upsert(ctx, "invoice-7", func(_ *Invoice, c *store.Commit) error {
-			c.Sends = mailJob(store.NewID())
-			c.Sends[0].At = time.Now().Add(time.Hour)
-			return nil
+			_, err := s.mail.EnqueueIn(c, Invoice{Total: 1}, fleet.At(time.Now().Add(time.Hour)))
+			return err
 		}).Await(ctx))
 		f.Advance(59 * time.Minute)
 		early := mailed.Load()

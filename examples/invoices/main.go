@@ -46,7 +46,7 @@ func run(ctx context.Context) error {
 		log.Printf("mailed invoice %d to %s", invoice.Number, invoice.Customer)
 		return struct{}{}, nil
 	})
-	s := newService(f.Store())
+	s := newService(f)
 
 	server := &http.Server{Addr: "localhost:8080", Handler: s.routes()}
 	group, ctx := errgroup.WithContext(ctx)

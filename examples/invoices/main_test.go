@@ -41,7 +41,7 @@ func runFor(t *testing.T, loop func(context.Context) error) {
 
 func TestUnpaidInvoiceBecomesOverdue(t *testing.T) {
 	fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {
-		ctx, s := t.Context(), newService(f.Store())
+		ctx, s := t.Context(), newService(f.Fleet)
 		id := must(s.create(ctx, "ann", 1200))
 		f.Advance(31 * 24 * time.Hour) // takes milliseconds
 		runFor(t, s.markOverdue)
@@ -53,7 +53,7 @@ func TestUnpaidInvoiceBecomesOverdue(t *testing.T) {
 
 func TestOnlyUnpaidInvoicesGetOneReminder(t *testing.T) {
 	fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {
-		ctx, s := t.Context(), newService(f.Store())
+		ctx, s := t.Context(), newService(f.Fleet)
 		paid := must(s.create(ctx, "ann", 1))
 		must(s.create(ctx, "bob", 2))
 		for range 2 {
@@ -97,7 +97,7 @@ func call(s *service, method, path, ifMatch, body string) *httptest.ResponseReco
 
 func TestConcurrentInvoicesGetDistinctNumbers(t *testing.T) {
 	fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {
-		s := newService(f.Store())
+		s := newService(f.Fleet)
 		var clients sync.WaitGroup
 		for client := range 16 {
 			clients.Go(func() {
@@ -127,7 +127,7 @@ func TestConcurrentInvoicesGetDistinctNumbers(t *testing.T) {
 
 func TestOneEditWinsPerETag(t *testing.T) {
 	fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {
-		s := newService(f.Store())
+		s := newService(f.Fleet)
 		path := "/invoices/" + must(s.create(t.Context(), "ann", 1))
 		etag := call(s, "GET", path, "", "").Header().Get("ETag")
 		codes := make([]int, 5)
@@ -150,7 +150,7 @@ func TestOneEditWinsPerETag(t *testing.T) {
 
 func TestTheListPassesAnInvoiceThatDoesNotDecode(t *testing.T) {
 	fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {
-		ctx, s := t.Context(), newService(f.Store())
+		ctx, s := t.Context(), newService(f.Fleet)
 		broken, whole := must(s.create(ctx, "ann", 1)), must(s.create(ctx, "ann", 2))
 		x := must(f.Store().Load(ctx, broken).Await(ctx))
 		x.Context = must(store.ParseObject(`{"Total":"one"}`))

@@ -21,7 +21,7 @@ import (
 )
 
 func awaitPendingDeletes(s *Store, n int) {
-	for stats := s.deletes.batcher.Stats(); stats.Queued+stats.InFlight < n; stats = s.deletes.batcher.Stats() {
+	for len(s.updates.room) < n {
 		runtime.Gosched()
 	}
 }

@@ -17,11 +17,11 @@ func ExampleRecordsOf() {
 
 	type Order struct{ Quantity int }
 	orders := actor.RecordsOf[Order](s, "order")
-	saved, err := orders.Save(ctx, actor.Record[Order]{Value: Order{Quantity: 3}}).Await(ctx)
+	_, err := orders.Save(ctx, actor.Record[Order]{ID: "order/1", Value: Order{Quantity: 3}}).Await(ctx)
 	if err != nil {
 		log.Fatal(err)
 	}
-	order, err := orders.Load(ctx, saved.ID).Await(ctx)
+	order, err := orders.Load(ctx, "order/1").Await(ctx)
 	fmt.Println(order.Value.Quantity, err)
 	// Output: 3 <nil>
 }

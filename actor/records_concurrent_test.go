@@ -253,7 +253,7 @@ func (c *recordsCase) deletesShareRequests() {
 			c.Errorf("delete %d: got %v, want %v", i, err, want[i])
 		}
 	}
-	if n := requests.Load(); n > 50 {
+	if n := requests.Load(); n > 100 {
 		c.Errorf("1,000 deletes took %d requests", n)
 	}
 	if page := await(c, c.invoices.List(ctx, store.ListQuery{})); len(page.Items) != 1 || page.Items[0].ID != records[changed].ID {

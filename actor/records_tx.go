@@ -13,7 +13,8 @@ type TxRecords[T any] struct {
 // In returns the records as a transaction sees them: see [Store.Transact].
 func (r *Records[T]) In(tx *Tx) TxRecords[T] { return TxRecords[T]{r, tx} }
 
-// Load is like [Records.Load]. The transaction takes effect only if the record is still unchanged, or still absent.
+// Load is like [Records.Load]. The transaction takes effect only if the record is still unchanged, or still absent. After
+// the record's last change, Load gives the Version that it will have if the transaction is stored.
 func (in TxRecords[T]) Load(id string) (Record[T], error) {
 	e, err := in.records.set.loadIn(in.tx, id)
 	if err != nil {

@@ -16,7 +16,7 @@ import (
 // several times, and must return quickly. It can use the commit to add labels, timers and events, or to set the
 // execution's status. It must not change the execution's Context, which is replaced by the value.
 func (r *Records[T]) Update(ctx context.Context, id string, fn func(*T, *store.Commit) error) *Future[T] {
-	return r.update(ctx, id, false /* creates */, fn)
+	return valueOf(r.update(ctx, id, false /* creates */, fn))
 }
 
 // Upsert is like [Records.Update], but creates the record if it does not exist. In that case fn starts from the zero
@@ -28,20 +28,61 @@ func (r *Records[T]) Update(ctx context.Context, id string, fn func(*T, *store.C
 //
 // If the id belongs to another definition, Upsert changes nothing and fails with [store.ErrInvalid].
 func (r *Records[T]) Upsert(ctx context.Context, id string, fn func(*T, *store.Commit) error) *Future[T] {
-	return r.update(ctx, id, true /* creates */, fn)
+	return valueOf(r.update(ctx, id, true /* creates */, fn))
 }
 
-func (r *Records[T]) update(ctx context.Context, id string, creates bool, fn func(*T, *store.Commit) error) *Future[T] {
-	result := new(T) // from the latest call of fn, which is the one whose commit resolves the update
+// UpdateRecord is like [Records.Update], but resolves to the whole record as fn left it. Its Version can serve as an
+// ETag: [Records.Save] refuses it after any later change, even one that shared the commit.
+func (r *Records[T]) UpdateRecord(ctx context.Context, id string, fn func(*T, *store.Commit) error) *Future[Record[T]] {
+	return wholeRecordOf(r.update(ctx, id, false /* creates */, fn))
+}
+
+// UpsertRecord is like [Records.Upsert], but resolves as [Records.UpdateRecord] does. The Version is 0 if a skip has
+// left the record absent.
+func (r *Records[T]) UpsertRecord(ctx context.Context, id string, fn func(*T, *store.Commit) error) *Future[Record[T]] {
+	return wholeRecordOf(r.update(ctx, id, true /* creates */, fn))
+}
+
+// update also returns where the latest call of fn leaves its result. That call is the one that resolves the future.
+func (r *Records[T]) update(ctx context.Context, id string, creates bool, fn func(*T, *store.Commit) error) (*UpdateFuture, *Record[T]) {
+	result := new(Record[T])
 	update := func(tx *Tx) error {
 		value := new(T)
-		*result = *value
-		return r.set.changeIn(tx, id, creates, value, result, func(c *store.Commit) error { return fn(value, c) })
+		*result = Record[T]{ID: id}
+		err := r.set.changeIn(tx, id, creates, value, &result.Value, func(c *store.Commit) error { return fn(value, c) })
+		if err == nil {
+			result.loaded = tx.onlyState()
+		}
+		return err
 	}
 	if fn == nil {
 		update = nil // It is then refused, as by Store.Update.
 	}
-	return convertFuture(r.set.update(ctx, id, update), func(store.Committed) (T, error) { return *result, nil })
+	return r.set.update(ctx, id, update), result
+}
+
+func valueOf[T any](f *UpdateFuture, result *Record[T]) *Future[T] {
+	return convertFuture(f, func(store.Committed) (T, error) { return result.Value, nil })
+}
+
+func wholeRecordOf[T any](f *UpdateFuture, result *Record[T]) *Future[Record[T]] {
+	return convertFuture(f, func(store.Committed) (Record[T], error) {
+		record := *result
+		if e := result.loaded; e != nil {
+			record.Version, record.ExpiresAt = e.Version, e.ExpiresAt
+			record.loaded = e.Clone() // The original would keep the whole commit in memory.
+		}
+		return record, nil
+	})
+}
+
+// onlyState returns the state that an update of one record has left, even if that has expired at once. It is nil if the
+// record was absent and has not been created.
+func (tx *Tx) onlyState() *store.Execution {
+	if len(tx.changes) > 0 {
+		return tx.changes[0].state
+	}
+	return tx.views[0].state
 }
 
 // Remove deletes a record and its data, as [store.Store.Delete] does, whatever the record's version. If several callers
@@ -51,13 +92,12 @@ func (r *Records[T]) Remove(ctx context.Context, id string) *DoneFuture {
 	return r.set.remove(ctx, id)
 }
 
-// Delete removes a loaded record and its data, as [store.Store.Delete] does. It checks the version like [Records.Save],
-// and fails with [store.ErrInvalid] if the record was not loaded. If several callers delete a record, one succeeds, and
-// the others get [store.ErrNotFound].
+// Delete is [Records.Remove] for a loaded record, and checks its version like [Records.Save]. It fails with
+// [store.ErrInvalid] if the record was not loaded. It follows the writes that this store has already accepted for the
+// record, and so conflicts if one of them changes it.
 //
-// Delete blocks until it has a result, but concurrent calls share their requests. It treats ctx as [Store.Commit] and
-// [Future.Await] do, so an accepted deletion continues after ctx has ended, and [Store.Close] waits for it. Delete does
-// not wait for the record's other pending writes, so await those first.
+// Delete blocks until it has a result. It treats ctx as [Store.Commit] and [Future.Await] do, so an accepted deletion
+// continues after ctx has ended.
 func (r *Records[T]) Delete(ctx context.Context, record Record[T]) error {
 	return r.set.delete(ctx, record.ref())
 }
@@ -143,10 +183,31 @@ func (rs *recordSet) delete(ctx context.Context, ref recordRef) error {
 	if err := rs.checkLoaded(ref); err != nil {
 		return err
 	}
-	// Only the deletion can tell whether the record was refreshed meanwhile.
-	hasExpired := rs.hasExpired(ref.loaded)
-	if err := rs.s.delete(ctx, ref.loaded); err != nil || !hasExpired {
+	// The commit is never sent. It shows the token of the loaded version, which an id's next record does not have.
+	expected, err := rs.s.st.PrepareCommit(removalOf(ref.loaded))
+	if err != nil {
 		return err
 	}
-	return &store.NotFoundError{ID: ref.id}
+	remove := func(tx *Tx) error { return tx.removeIfUnchanged(expected.Ref()) }
+	_, err = rs.s.submitUpdate(ctx, "delete", remove, []string{ref.id}, nil).Await(ctx)
+	if isConflict(err) {
+		rs.s.updates.requester.Lost(ref.id, ref.version) // A loop of Load and Delete needs a turn too.
+	}
+	return err
+}
+
+// removeIfUnchanged removes a record, unless it has changed since the base of the given commit.
+func (tx *Tx) removeIfUnchanged(expected store.CommitRef) error {
+	v, err := tx.readToChange(expected.ID, false /* creates */)
+	if err != nil {
+		return err
+	}
+	if err := tx.remove(v); err != nil {
+		return err
+	}
+	found := tx.changes[0].write.Ref()
+	if found.Base != expected.Base || found.BaseToken != expected.BaseToken {
+		return &store.ConflictError{ID: expected.ID, Expected: expected.Base, Found: found.Base}
+	}
+	return nil
 }

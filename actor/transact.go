@@ -374,13 +374,18 @@ func (tx *Tx) describe(v *view, c *store.Commit, w *store.Write) change {
 
 // remove deletes the execution of a view. The deletion follows a commit, whose conditions it thus shares.
 func (tx *Tx) remove(v *view) error {
-	c := &store.Commit{Execution: v.state.Clone()}
-	c.Execution.Context = store.Object{}
-	w, err := tx.prepare(c)
+	w, err := tx.prepare(removalOf(v.state))
 	if err != nil {
 		return err
 	}
 	tx.changes = append(tx.changes, change{record: v.record, write: w, isLast: tx.changesUniqueField(v.state, nil)})
 	v.state, v.isRemoved = nil, true
 	return nil
+}
+
+// removalOf returns the commit that precedes the deletion of e.
+func removalOf(e *store.Execution) *store.Commit {
+	c := &store.Commit{Execution: e.Clone()}
+	c.Execution.Context = store.Object{}
+	return c
 }

@@ -363,7 +363,7 @@ func (tx *Tx) prepare(c *store.Commit) (*store.Write, error) {
 func (tx *Tx) describe(v *view, c *store.Commit, w *store.Write) change {
 	st := hidden.Of(tx.owner.updater.core.st)
 	hasSessionSQL, needsOwnTransaction := st.Exclusive(c)
-	ch := change{record: v.record, write: w, state: st.Advance(w), hasSessionSQL: hasSessionSQL, needsOwnTransaction: needsOwnTransaction}
+	ch := change{record: v.record, write: w, state: st.Joints().Advance(w), hasSessionSQL: hasSessionSQL, needsOwnTransaction: needsOwnTransaction}
 	ch.hasSideEffects = len(c.Emits)+len(c.Timers)+len(c.Spawns)+len(c.Sends)+len(c.Children)+len(c.Replies) > 0
 	ch.consumes = len(c.Fires)+len(c.Takes) > 0
 	ch.touchesInputs = ch.consumes || len(c.Timers) > 0

@@ -33,12 +33,6 @@ type share struct {
 	emits, spawns int
 }
 
-// Advance is [Write.Next] without a copy, so the result must not be modified. Call it once for each change of a joint.
-func (bridge) Advance(w *Write) *Execution {
-	w.advance(w.state)
-	return w.state
-}
-
 // PrepareJoint merges changes into one write, and takes them over. Each is a commit that was built on what Advance gave for the
 // previous change of its execution, if there is one. The write conflicts unless all executions in read are unchanged.
 // These include the changed ones, and one with version 0 must be absent. It deletes the executions with the ids in

@@ -6,6 +6,12 @@ type joints bridge
 // Joints returns the methods for the changes of a joint write.
 func (b bridge) Joints() joints { return joints(b) }
 
+// Advance is [Write.Next] without a copy, so the result must not be modified. Call it once for each change of a joint.
+func (joints) Advance(w *Write) *Execution {
+	w.advance(w.state)
+	return w.state
+}
+
 // Supersede releases the state of a change, because a later change of the same transaction replaces it. It returns the
 // bytes that the transaction saves. A change that has no side effects can be left out of the joint, unless it is the first
 // of its execution.

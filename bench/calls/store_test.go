@@ -89,6 +89,8 @@ func recordCalls(m *meter) {
 	})
 	m.row("actor.Records.Update", func(i int) error { return await(set.Update(ctx, id("x", i), change)) })
 	m.row("actor.Records.Upsert", func(i int) error { return await(set.Upsert(ctx, id("new", i), change)) })
+	m.row("actor.Records.UpdateRecord", func(i int) error { return await(set.UpdateRecord(ctx, id("x", i), change)) })
+	m.row("actor.Records.UpsertRecord", func(i int) error { return await(set.UpsertRecord(ctx, id("x", i), change)) })
 	m.row("actor.Store.Transact", func(i int) error {
 		return await(s.Transact(ctx, func(tx *actor.Tx) error {
 			return errors.Join(set.In(tx).Update(id("x", i), change), set.In(tx).Update(id("new", i), change))

@@ -81,7 +81,7 @@ func Exec(ctx context.Context, sql string, args ...any) error {
 // Label sets a searchable label on the execution that ctx belongs to (see [Step.Label]). Like [Exec], it
 // takes effect when the current attempt succeeds. A job also keeps the labels of the attempt that
 // ends it as failed or parks it, unless it has [OnJobFailure]. Those of a parked job last until it is retried, and only
-// searches for jobs find them, such as [JobQuery.Text].
+// searches for jobs find them, such as [JobQuery.Text]. Such a search finds a job only by the labels that it has set itself.
 func Label(ctx context.Context, name, value string) error {
 	return invoke.Ask(ctx, func(s *effects.Step) { s.Label(name, value) })
 }

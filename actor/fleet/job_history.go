@@ -17,7 +17,8 @@ const maxHistory = 10_000
 
 // WithHistory keeps the latest n finished jobs of each id, where n is at most 10,000. Read them with
 // [Method.History] or from the view quorate_job_history. By default, and if n is 0 or 1, a finished job is
-// replaced when the next job at its id ends. [WithRetention] also applies to the history, based on when each
+// replaced when the next job at its id ends, except that a cancellation keeps the latest success.
+// [WithRetention] also applies to the history, based on when each
 // job ended. A failed job that you retry takes up another of the n entries.
 //
 // Failed jobs are kept for their retention period, with or without WithHistory. If no retention is set, they are

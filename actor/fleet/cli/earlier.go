@@ -59,7 +59,8 @@ func (c *call) showEarlier(id string, earlier earlierJobs, mustWait bool) {
 			when = "once the job above has ended: "
 		}
 		fmt.Fprintf(c.out, "  → %s%s retry -job %s %s\n", when, c.self, quote(earlier.jobs[i].Key), argument(id))
-		_ = c.warnOfEarlierJob(id, earlier.jobs[i].Key) // A hint is not worth a failed command.
+		risks, _ := selection.RisksOfRetryByKey(c, c.Fleet, id, earlier.jobs[i].Key) // A hint is not worth a failed command.
+		c.warn(risks)
 	}
 }
 
@@ -134,11 +135,15 @@ func (c *call) mendJob() error {
 	}
 	id := c.args[0]
 	c.name = string(fleet.ActionMend)
-	if err := c.warnOfEarlierJob(id, c.job); err != nil {
+	risks, err := selection.RisksOfRetryByKey(c, c.Fleet, id, c.job)
+	if err != nil {
+		return err
+	}
+	if err := c.warnBeforeRetry(risks); err != nil {
 		return err
 	}
 	c.beginChange([]string{"-job", c.job, id}, c.args)
-	err := c.MendJob(c, id, c.job)
+	err = c.MendJob(c, id, c.job)
 	if errors.Is(err, store.ErrNotFound) {
 		c.audit = nil // A refused command leaves no entry.
 		return fmt.Errorf("%w: %q has no failed job with that key; see: %s show %s", errNoMatch, id, c.self, argument(id))
@@ -148,11 +153,4 @@ func (c *call) mendJob() error {
 	}
 	c.audit.Changed++
 	return c.done("To be retried: the job %s of %s", c.job, id)
-}
-
-// warnOfEarlierJob prints the warnings for the retry of a failed job by its key.
-func (c *call) warnOfEarlierJob(id, key string) error {
-	risks, err := selection.RisksOfRetry(c, c.Fleet, []string{id}, func(job *joblist.Row) bool { return job.Key == key })
-	c.warn(risks)
-	return err
 }

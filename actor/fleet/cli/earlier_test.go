@@ -173,7 +173,7 @@ func TestCopyTakesEarlierJobs(t *testing.T) {
 		}
 
 		// The key finds the job there, the places go on, and the trigger works again.
-		do(t, target.Address, "", 0, "mend", "-job", oldest.Key, "ann")
+		do(t, target.Address, "", 0, "mend", "-yes", "-job", oldest.Key, "ann")
 		compat.Run(t, f)
 		compat.Await(t, `done"invoice"no address done"greeting" done"receipt"`, history)
 		do(t, target.Address, "", 0, "delete", "ann")

@@ -277,32 +277,24 @@ func (c *call) namedEvents() ([]int64, error) {
 	if len(gone) > 0 {
 		return nil, fmt.Errorf("nothing was changed: these events do not wait any more: %v", gone)
 	}
-	if err := c.checkReplay(seqs); err != nil {
-		return nil, err
+	if c.name == "discard" {
+		return seqs, nil
 	}
-	return seqs, c.warnOfReplay(seqs)
+	return seqs, c.checkReplay(seqs)
 }
 
-// checkReplay refuses to retry events if no handler would get one of them.
+// checkReplay refuses to retry named events if no handler would get one of them, and warns of the jobs among them.
 func (c *call) checkReplay(seqs []int64) error {
-	if c.name == "discard" {
-		return nil
-	}
-	refusal, err := selection.RefusalOfReplay(c, c.Fleet, seqs)
-	if refusal != nil {
+	if refusal, err := selection.RefusalOfReplay(c, c.Fleet, seqs); refusal != nil {
 		return fmt.Errorf("nothing was changed: %w", refusal)
-	}
-	return err
-}
-
-// warnOfReplay prints the warnings for the jobs among some events, unless the command discards them.
-func (c *call) warnOfReplay(seqs []int64) error {
-	if c.name == "discard" {
-		return nil
+	} else if err != nil {
+		return err
 	}
 	risks, err := selection.RisksOfReplay(c, c.Fleet, seqs)
-	c.warn(risks)
-	return err
+	if err != nil {
+		return err
+	}
+	return c.warnBeforeRetry(risks)
 }
 
 // selectedEvents returns the events that the filters select, after a confirmation.
@@ -317,6 +309,7 @@ func (c *call) selectedEvents() ([]int64, error) {
 		return nil, err
 	}
 	seqs := selection.Seqs(groups)
+	var risks jobaction.Risks
 	if c.name != "discard" {
 		var remarks []string
 		seqs, remarks, err = selection.ToReplay(c, c.Fleet, seqs, c.exec != "")
@@ -326,10 +319,11 @@ func (c *call) selectedEvents() ([]int64, error) {
 		if len(seqs) == 0 {
 			return nil, err
 		}
+		if risks, err = selection.RisksOfReplay(c, c.Fleet, seqs); err != nil {
+			return nil, err
+		}
 	}
 	c.nameErrors(selection.TextsAmong(groups, seqs))
-	if err := c.warnOfReplay(seqs); err != nil {
-		return nil, err
-	}
+	c.warn(risks)
 	return seqs, c.confirm(fmt.Sprintf("%s %s%s?", capitalize(c.name), number(len(seqs), "event"), c.rate.For(len(seqs))))
 }

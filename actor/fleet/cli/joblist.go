@@ -261,7 +261,7 @@ func jobRow(row *joblist.Row) []string {
 		state += " (" + phase + ")"
 	}
 	trouble = errorLine(trouble, 60)
-	if labels := pairsOf(row.ParkedLabels); len(labels) > 0 {
+	if labels := pairsOf(row.LabelValues()); row.State == jobrows.Parked && len(labels) > 0 {
 		trouble += " [" + line(strings.Join(labels, " "), 60) + "]"
 	}
 	return []string{line(row.ID, idWidth), line(row.Definition, 30), state, attempts, words.Ago(when), inputCell(new(infoOf(row))), trouble}

@@ -22,7 +22,7 @@ func TestAFilterOfExecutionsLeadsToTheJobsThatItLeavesOut(t *testing.T) {
 		s.cli("list -prefix done", `done +mail +done`, "!Left out")
 		s.cli("list -contains ROUTE", "no such execution", open+" -contains ROUTE\n")
 		s.cli("list -error mailbox_4_is_full", "has no -error", open+"\n")
-		s.cli("list -state parked -label customer=bob", "quorate jobs -state parked -label 'customer=bob'\n")
+		s.cli("list -state parked -label customer=bob", "!quorate jobs") // The parked job has not set that label.
 		s.cli("list -status parked -definition mail", "-state parked and your other filters", "quorate parked")
 		s.cli("list -waiting", "-state")
 		s.browse("?view=executions&definition=mail", "2 executions", "leave out jobs that have not ended")
@@ -48,7 +48,7 @@ func TestOnlyALineWithAllFiltersIsOfferedForAChange(t *testing.T) {
 		s.cli("cancel -prefix fresh/ -since 1h", "Add -cancel", "-prefix fresh/ -since 1h\n")
 		s.cli("suspend -definition mail", "quorate pause mail", "!-cancel")
 		s.browse("?view=executions&when=idle+1s", "cannot filter by idle time", "wider list")
-		s.browse("?view=executions&label=customer%3Dbob", "cannot filter by label", "wider list")
+		s.browse("?view=executions&error=no+route", "cannot filter by error", "wider list")
 		s.matches("the link", s.browse("?view=executions&when=since+1h", "See those jobs"), []string{`since=1h&amp;state=`})
 	})
 }

@@ -368,8 +368,8 @@ func show(c *call) error {
 	if err != nil {
 		return err
 	}
-	parkedLabels, err := selection.ParkedLabelsOf(c, c.Fleet, in)
-	if err != nil {
+	var parkedLabels map[string]string
+	if h.labels, parkedLabels, err = selection.OwnLabels(c, c.Fleet, in, h.labels); err != nil {
 		return err
 	}
 	if c.json {

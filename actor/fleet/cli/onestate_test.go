@@ -73,7 +73,7 @@ func TestJobsListsTheNewestFirst(t *testing.T) {
 			`retrying +mail +retrying +1 .* "retry" +no route\nparked +mail +parked .*"park" +mailbox 17 is full\n`+
 			`parked +mail +done .*"bob"\ndone +mail +done .*"ann"\n$`)
 		s.lacks(s.cli("jobs ANN", `done +mail +done`), "parked")
-		s.lacks(s.cli("jobs -state parked -label customer=bob", `"park"`), "done")
+		s.lacks(s.cli("jobs -label customer=bob", `"bob"`), `"park"`)
 		s.cli("jobs -contains route -json", `^\{"ID":"retrying","DefinitionID":"mail","State":"retrying",.*"Input":"retry".*\}\n$`)
 		s.lacks(s.cli("jobs -limit 1", "These are the newest 1"), "parked")
 		s.cli("jobs nobody", "no such job or run")

@@ -81,7 +81,6 @@ func TestTheLabelsOfAParkedJobChangeNothingElse(t *testing.T) {
 		"parked":          func(j *parkedJob) { j.send(1) },
 		"after a success": func(j *parkedJob) { j.send(0); j.send(1) },
 		"later jobs":      func(j *parkedJob) { j.send(2); j.send(2); j.send(0) },
-		"cancelled":       func(j *parkedJob) { j.send(1); j.do(fleet.ActionCancel) },
 		"deleted":         func(j *parkedJob) { j.send(1); j.do(fleet.ActionDelete) },
 		"retried":         func(j *parkedJob) { j.send(1); j.stop(); j.do(fleet.ActionMend) },
 		"discarded":       func(j *parkedJob) { j.send(1); j.must(j.fleet.Discard(j.Context(), j.seq())) },

@@ -54,7 +54,7 @@ var actions = []action{
 
 	{of: parkedJob, page: "?id=NAME", button: "Retry", result: "To be retried."},
 	{of: doneJob, page: "?id=NAME", button: "Run again", asks: true, result: "Enqueued again."},
-	{of: earlierJob, page: "?id=NAME", button: "Retry", result: "To be retried."},
+	{of: earlierJob, page: "?id=NAME", button: "Retry", asks: true, result: "To be retried."},
 	{of: scheduledJob, page: "?id=NAME", button: "Run now", result: "To run now."},
 	{of: doneJob, page: "?id=NAME", button: "Delete", asks: true, result: "Deleted: 1 job."},
 	{of: outlivedJob, page: "?id=NAME", button: "Delete", asks: true, result: "Deleted: 1 job."},

@@ -71,7 +71,7 @@ func TestAFailedJobIsRetriedHoweverManyHaveFollowedIt(t *testing.T) {
 		}
 		p.f.Advance(5 * time.Second)
 		p.broken.Store(false)
-		wants(t, p.post("do=retry-rows"+p.ticks("state=failed")), "n=1")
+		wants(t, p.post("sure=yes&do=retry-rows"+p.ticks("state=failed")), "n=1")
 		p.f.Advance(2 * time.Second)
 		wants(t, p.get("?view=list&state=failed"), "No job or run is failed")
 	})

@@ -121,10 +121,8 @@ func (r *request) query() (q selection.Executions, err error) {
 			return q, badRequest("The status cannot be used: %v.", err)
 		}
 	}
-	if text := r.Get("label"); text != "" {
-		if q.Labels = parseLabels(text); q.Labels == nil {
-			return q, badRequest("A label is written as name=value.")
-		}
+	if q.Labels, err = r.labels(); err != nil {
+		return q, err
 	}
 	switch what, text, _ := strings.Cut(r.Get("when"), " "); {
 	case r.Get("when") == "":

@@ -1,7 +1,6 @@
 package monitor
 
 import (
-	"cmp"
 	"html/template"
 	"maps"
 	"net/url"
@@ -44,16 +43,10 @@ func (r *request) hintAtIgnored(known []string) {
 // hintAtJobFilters offers the filters of the list of jobs that correspond to those of the list of executions.
 func (r *request) hintAtJobFilters() {
 	meant := r.keep(listFilters)
-	if status := strings.ToLower(r.Get("status")); status != "" && !meant.Has("state") {
-		if isState := slices.Contains(joblist.States, jobrows.State(status)); isState {
-			meant.Set("state", status)
-		}
-	}
-	if label := r.Get("label"); label != "" {
-		meant.Set("q", strings.TrimSpace(meant.Get("q")+" "+label))
-	}
-	if !maps.EqualFunc(meant, r.keep(listFilters), slices.Equal) {
-		r.Hints = append(r.Hints, hint{Text: "Jobs have a state instead of a status, and the search finds labels.", LinkText: "Filter that way", Link: linkTo("list", meant)})
+	status := strings.ToLower(r.Get("status"))
+	if slices.Contains(joblist.States, jobrows.State(status)) && !meant.Has("state") {
+		meant.Set("state", status)
+		r.Hints = append(r.Hints, hint{Text: "Jobs have a state instead of a status.", LinkText: "Filter that way", Link: linkTo("list", meant)})
 	}
 }
 
@@ -62,7 +55,7 @@ func (r *request) hintAtJobs(q *joblist.Query) {
 	if q == nil {
 		return
 	}
-	jobs := r.keep([]string{"definition", "prefix", "parent"})
+	jobs := r.keep([]string{"definition", "prefix", "parent", "label"})
 	jobs.Set("state", q.StateList())
 	var lacking []string
 	if what, age, _ := strings.Cut(r.Get("when"), " "); what == "since" {
@@ -70,14 +63,12 @@ func (r *request) hintAtJobs(q *joblist.Query) {
 	} else if what != "" {
 		lacking = append(lacking, what+" time")
 	}
-	for _, name := range []string{"label", "error"} {
-		if r.Get(name) != "" {
-			lacking = append(lacking, name)
-		}
+	if r.Get("error") != "" {
+		lacking = append(lacking, "error")
 	}
 	h := hint{Text: "This list and its buttons leave out jobs that have not ended.", LinkText: "See those jobs"}
 	if len(lacking) > 0 {
-		jobs.Set("q", cmp.Or(r.Get("label"), q.Error)) // A search also finds these words in other places.
+		jobs.Set("q", q.Error) // A search also finds these words in other places.
 		h.Text += " The list of jobs cannot filter by " + strings.Join(lacking, " or ") + " in the same way, so its buttons may change other jobs too."
 		h.LinkText = "Look for them in a wider list"
 	}

@@ -94,15 +94,15 @@ func TestListsNameTheFiltersThatTheyIgnore(t *testing.T) {
 	atPost(t, func(t *testing.T, p post) {
 		p.sendOrders()
 		for address, ignored := range map[string]string{
-			"?view=list&status=failed":          "“status”",
-			"?view=list&label=a%3Db&staet=done": "“label” and “staet”",
-			"?search=paid&state=parked":         "“state”",
-			"?view=executions&q=paid":           "“q”",
-			"?view=events&status=failed":        "“status”",
+			"?view=list&status=failed":      "“status”",
+			"?view=list&error=a&staet=done": "“error” and “staet”",
+			"?search=paid&state=parked":     "“state”",
+			"?view=executions&q=paid":       "“q”",
+			"?view=events&status=failed":    "“status”",
 		} {
 			wants(t, p.get(address), "ignore "+ignored+" in the address")
 		}
-		wants(t, p.get("?view=list&status=parked&label=a%3Db"), `href="?q=a%3Db&amp;state=parked&amp;view=list"`)
+		wants(t, p.get("?view=list&status=parked&label=a%3Db"), `href="?label=a%3Db&amp;state=parked&amp;view=list"`)
 		for _, address := range []string{"?view=list&status=&state=parked", "?search=paid", p.post("do=retry-rows" + p.ticks("state=parked"))} {
 			lacks(t, p.get(address), `role="note"`)
 		}

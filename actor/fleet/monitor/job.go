@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"html/template"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet"
@@ -32,9 +31,9 @@ type shownJob struct {
 	InputText, ResultText template.HTML
 }
 
-// mark names the job in the address of its page. The time at which it was sent still finds it after it has moved on.
+// mark names the job in the address of its page. It stays the same when the job is retried or ends, unless an earlier release ends it.
 func (it jobItem) mark() string {
-	return fmt.Sprint(it.SentAt.UnixMilli(), ".", cmp.Or(it.Seq, it.FinishedAt.UnixMicro()))
+	return fmt.Sprint(it.SentAt.UnixMilli(), ".", cmp.Or(int64(it.Digest()), it.FinishedAt.UnixMicro()))
 }
 
 // readJobsAt returns the jobs of an id, the latest first, until it has enough and the one that is looked for.
@@ -48,7 +47,7 @@ func (r *request) readJobsAt(id string, isOwn func(jobItem) bool) (jobs []jobIte
 		if err != nil {
 			return nil, err
 		}
-		job := jobItem{row}
+		job := jobItem{Row: row}
 		read++
 		if read <= mostOthers || isOwn(job) {
 			jobs = append(jobs, job)
@@ -79,11 +78,6 @@ func (r *request) readJob(v *one) error {
 		return err
 	}
 	own := slices.IndexFunc(jobs, isOwn)
-	sent, _, _ := strings.Cut(mark, ".")
-	isSentThen := func(job jobItem) bool { return strings.HasPrefix(job.mark(), sent+".") }
-	if i := slices.IndexFunc(jobs, isSentThen); own < 0 && i >= 0 && !slices.ContainsFunc(jobs[i+1:], isSentThen) {
-		own = i
-	}
 	for i, job := range jobs {
 		const longValue = 4 << 10
 		if i != own {
@@ -95,7 +89,7 @@ func (r *request) readJob(v *one) error {
 	if v.Own == nil && mark == "" {
 		return nil
 	}
-	if v.isSurelyJob, err = r.isJob(definition); err != nil {
+	if v.isSurelyJob, err = r.AreJobs([]string{definition}); err != nil {
 		return err
 	}
 	v.Waiting = slices.DeleteFunc(v.Waiting, func(e store.InboxEntry) bool {
@@ -113,7 +107,7 @@ func (r *request) readJob(v *one) error {
 }
 
 func (r *request) shownJob(job jobItem, most int) shownJob {
-	job.ParkedLabels = r.visible(job.Definition, job.ParkedLabels)
+	job.Labels = r.visible(job.Definition, job.LabelValues())
 	result := joblist.ShownOfJob(r.shower(), job.Definition, job.Output)
 	return shownJob{job, prettyPart(string(job.Input), most), prettyPart(result, most)}
 }
@@ -166,10 +160,14 @@ func (r *request) retryOfRun(v *one) ([]rowButton, error) {
 	return []rowButton{{deedOf("retry-rows"), tickOf(page.Rows[0])}}, nil
 }
 
-// isJob reports whether a definition is known to be a job's.
-func (r *request) isJob(definition string) (bool, error) {
+// AreJobs reports whether all of some definitions are known to be those of jobs.
+func (r *request) AreJobs(definitions []string) (bool, error) {
 	o, err := r.h.recent.get(r.Context(), time.Minute, r.h.look)
-	return err == nil && slices.Contains(jobsAmong(o.Status), definition), err
+	if err != nil {
+		return false, err
+	}
+	jobs := jobsAmong(o.Status)
+	return !slices.ContainsFunc(definitions, func(name string) bool { return !slices.Contains(jobs, name) }), nil
 }
 
 func (r *request) shower() func(definition, data string) string {

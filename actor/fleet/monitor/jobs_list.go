@@ -25,7 +25,7 @@ import (
 )
 
 // listFilters are the names of the values that select the rows of the list of jobs and runs.
-var listFilters = []string{"state", "definition", "prefix", "parent", "since", "cause", "q", "undo"}
+var listFilters = []string{"state", "definition", "prefix", "parent", "since", "cause", "label", "q", "undo"}
 
 // listOfJobs is the view of jobs and runs.
 type listOfJobs struct {
@@ -52,7 +52,10 @@ type tab struct {
 	IsCurrent bool
 }
 
-type jobItem struct{ joblist.Row }
+type jobItem struct {
+	joblist.Row
+	Labels map[string]string // those that may be shown
+}
 
 // search answers the box of each page with the list. If that has nothing but one id, it goes there.
 func (r *request) search(w http.ResponseWriter) error {
@@ -77,6 +80,9 @@ func (r *request) jobQuery(now time.Time) (q joblist.Query, err error) {
 		for state := range strings.SplitSeq(text, ",") {
 			q.States = append(q.States, jobrows.State(state))
 		}
+	}
+	if q.Labels, err = r.labels(); err != nil {
+		return q, err
 	}
 	if text := r.Get("since"); text != "" {
 		if q.Since, err = selection.ParseCutoff(text, now); err != nil {
@@ -121,8 +127,7 @@ func (r *request) listJobs(w http.ResponseWriter) error {
 			return err
 		}
 		row := page.Rows[i]
-		row.ParkedLabels = r.visible(row.Definition, row.ParkedLabels)
-		l.Items = append(l.Items, jobItem{row})
+		l.Items = append(l.Items, jobItem{Row: row, Labels: r.visible(row.Definition, row.LabelValues())})
 	}
 	if q.Search != "" && q.Cursor == "" {
 		if err := r.lookBesideJobs(&l, q.Search, census); err != nil {
@@ -148,7 +153,7 @@ func (r *request) listJobs(w http.ResponseWriter) error {
 		}
 	}
 	l.Tabs, l.Buttons = r.tabsOf(counts, q), buttonsFor(q, page)
-	l.IsNarrowed = q.Search+q.Prefix+q.Parent+q.Cause+q.Undo != "" || !q.Since.IsZero()
+	l.IsNarrowed = q.Search+q.Prefix+q.Parent+q.Cause+q.Undo+r.Get("label") != "" || !q.Since.IsZero()
 	r.Title, r.Page, r.Body = "Jobs", "list", l
 	return r.show(w, http.StatusOK, "list.html")
 }
@@ -156,7 +161,7 @@ func (r *request) listJobs(w http.ResponseWriter) error {
 func (r *request) tabsOf(counts joblist.Counts, q joblist.Query) (tabs []tab) {
 	for _, state := range append([]jobrows.State{""}, joblist.States...) {
 		t := tab{State: state, Count: counts[state], IsCurrent: slices.Contains(q.States, state)}
-		t.Link = link("view", "list", "state", state, "definition", q.Definition, "prefix", q.Prefix, "parent", q.Parent, "since", r.Get("since"), "q", q.Search)
+		t.Link = link("view", "list", "state", state, "definition", q.Definition, "prefix", q.Prefix, "parent", q.Parent, "since", r.Get("since"), "label", r.Get("label"), "q", q.Search)
 		if state == "" {
 			t.Count, t.IsCurrent = counts.All(), len(q.States) == 0
 		}

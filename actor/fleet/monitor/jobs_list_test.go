@@ -153,7 +153,7 @@ func TestEarlierJobsAreShownAndRetried(t *testing.T) {
 
 		p.broken.Store(false)
 		failed := p.ticks("state=failed")
-		p.post("do=retry-rows" + failed)
+		p.post("sure=yes&do=retry-rows" + failed)
 		p.f.Advance(2 * time.Second)
 		if to := <-p.delivered; to != "bad-invoice" {
 			t.Errorf("%s was delivered", to)

@@ -39,3 +39,12 @@ func labelFilter(name, value string) string {
 	}
 	return strconv.Quote(name) + "=" + strconv.Quote(value)
 }
+
+// labels returns those of the filter by label.
+func (r *request) labels() ([]store.Label, error) {
+	labels := parseLabels(r.Get("label"))
+	if labels == nil && r.Get("label") != "" {
+		return nil, badRequest("A label is written as name=value.")
+	}
+	return labels, nil
+}

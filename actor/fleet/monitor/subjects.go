@@ -17,7 +17,7 @@ func (r *request) jobsAskedAbout(ids []string, only func(*joblist.Row) bool) (jo
 	q := joblist.Query{IDs: ids, Only: only, Show: r.shower(), Limit: pageSize}
 	page, err := joblist.ReadByID(r.Context(), r.h.fleet.Store().Sync(), q)
 	for _, row := range page.Rows {
-		jobs = append(jobs, jobItem{row})
+		jobs = append(jobs, jobItem{Row: row})
 	}
 	return jobs, err
 }

@@ -142,7 +142,7 @@ func (r *request) tickedJobs(d *deed) (*target, error) {
 		executions: preview.IDs,
 		asked:      len(ticks),
 	}
-	t.asks = len(t.Remarks) > 0
+	t.asks = len(t.Remarks) > 0 || t.Risks.NeedConfirmation()
 	if d.asks || t.asks {
 		isCounted := func(row *joblist.Row) bool { return q.Only(row) && preview.Counted.Has(action.Verb, *row) }
 		if t.Jobs, err = r.jobsAskedAbout(preview.IDs, isCounted); err != nil {

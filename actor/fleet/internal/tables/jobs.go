@@ -171,6 +171,7 @@ func (t Jobs) WithPrefix(ctx context.Context, prefix string, n int) (JobKeys, er
 }
 
 // WithLabel returns the keys of up to n executions that have a label, and of up to n starts and n earlier jobs at their ids.
+// Any of those may have set it.
 func (t Jobs) WithLabel(ctx context.Context, label store.Label, n int) (JobKeys, error) {
 	d := t.dialect()
 	labelled := `(SELECT execution_id AS x FROM quorate_labels` + query.NoSortOn(d) +

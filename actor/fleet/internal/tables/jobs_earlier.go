@@ -111,17 +111,17 @@ func (t Jobs) EarlierJobs(ctx context.Context, keys []JobKey) (JobRows, error) {
 
 // earlierJobColumns follow earlierKey for earlierJobIn.
 func (t Jobs) earlierJobColumns() string {
-	return `h.definition_id AS definition,h.ending AS ending,h.data AS data,` + labelsOf(t.dialect(), "v.x") + ` AS labels,h.parent AS parent`
+	return `h.definition_id AS definition,h.ending AS ending,h.data AS data,h.parent AS parent`
 }
 
 func earlierJobIn(row query.Row) *JobRow {
 	k, definition := jobKeyIn(row), row.Text(3)
-	it := &JobRow{MovedAt: time.UnixMicro(k.Order).UTC(), Place: k.Place, Labels: labelsIn(row.Text(6))}
+	it := &JobRow{MovedAt: time.UnixMicro(k.Order).UTC(), Place: k.Place}
 	var err error
 	if it.Execution, err = record.ReadEarlierJob(definition, k.ID, it.MovedAt, row.Text(5)); err != nil {
 		it.Unreadable = true
 		it.Execution = &store.Execution{ID: k.ID, DefinitionID: definition, Status: store.Status(strings.ToUpper(row.Text(4))), FinishedAt: it.MovedAt}
 	}
-	it.Execution.ParentID = row.Text(7)
+	it.Execution.ParentID = row.Text(6)
 	return it
 }

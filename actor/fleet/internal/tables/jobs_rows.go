@@ -2,10 +2,10 @@ package tables
 
 import (
 	"context"
-	"encoding/json"
 	"strings"
 	"time"
 
+	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/internal/sql/inboxrow"
 	"github.com/quorate/quorate/internal/sql/jobrows"
@@ -35,10 +35,8 @@ type JobRow struct {
 	Place int64
 	// FirstEntry is the row at the first place of its journal, or "".
 	FirstEntry string
-	// Labels are those of the id.
+	// Labels are those of the attempt that has parked a start. For an execution they are those of its id, which earlier jobs may have set.
 	Labels []store.Label
-	// ParkedLabels are those of the attempt that has parked a start.
-	ParkedLabels map[string]string
 }
 
 // JobRows is what was read for some keys.
@@ -82,11 +80,19 @@ func (t Jobs) Starts(ctx context.Context, keys []JobKey) (JobRows, error) {
 	return read, nil
 }
 
+// ParkedLabels returns the labels of the attempt that has parked start. It reads nothing unless start is parked.
+func (t Jobs) ParkedLabels(ctx context.Context, start *store.InboxEntry) ([]store.Label, error) {
+	if !start.Parked {
+		return nil, nil
+	}
+	row, err := query.First(ctx, t.Store, "labels of a parked job", `SELECT `+inboxrow.SQLLabels+` AS labels FROM quorate_inbox q WHERE q.seq=?`, engine.Int(start.Seq))
+	return labelsIn(row.Text(0)), err
+}
+
 // startColumns are those of a row q of the inbox for openStartsIn.
 func (t Jobs) startColumns() string {
 	d := t.dialect()
-	return jobrows.IsOpenStart(d) + ` AS is_open,q.parked AS is_parked,` + labelsOf(d, "q.execution_id") + ` AS labels,q.was_due AS tried,` +
-		inboxrow.SQLLabels + ` AS parked_labels,` + inboxrow.SQLEntryColumns
+	return jobrows.IsOpenStart(d) + ` AS is_open,q.parked AS is_parked,` + inboxrow.SQLLabels + ` AS labels,q.was_due AS tried,` + inboxrow.SQLEntryColumns
 }
 
 func (t Jobs) openStartsIn(result engine.Result) (starts []*JobRow, _ error) {
@@ -98,7 +104,7 @@ func (t Jobs) openStartsIn(result engine.Result) (starts []*JobRow, _ error) {
 		if isOpen := row.Int(0) == 1; !isOpen {
 			continue
 		}
-		it := &JobRow{Start: &entries[i], Labels: labelsIn(row.Text(2)), ParkedLabels: inboxrow.DecodeLabels(row.Text(4))}
+		it := &JobRow{Start: &entries[i], Labels: labelsIn(row.Text(2))}
 		it.Start.Parked = row.Int(1) == 1
 		if tried := row.Int(3); tried > 0 {
 			it.TriedAt = time.UnixMilli(tried).UTC()
@@ -216,14 +222,6 @@ func labelsOf(d engine.Dialect, id string) string {
 	return `(SELECT ` + object + ` FROM quorate_labels l WHERE l.execution_id=` + id + ` AND l.name NOT LIKE '.%')`
 }
 
-func labelsIn(object string) (labels []store.Label) {
-	if len(object) <= len("{}") {
-		return nil
-	}
-	var values map[string]string
-	_ = json.Unmarshal([]byte(object), &values) // the database has made it
-	for name, value := range values {
-		labels = append(labels, store.Label{Name: name, Value: value})
-	}
-	return labels
+func labelsIn(object string) []store.Label {
+	return record.SortedLabels(inboxrow.DecodeLabels(object))
 }

@@ -25,17 +25,15 @@ func (o Operator) kindOf(ctx context.Context, definition string) (cleanup.Kind, 
 	return cleanup.KindOf(ctx, o.Store.Sync(), definition)
 }
 
-// addReplacedToHistory makes s, which stores the next job of an id, add the finished job to the id's history. It
-// reports whether the history retains that job. stored may be nil.
+// addReplacedToHistory is [record.ReplaceJob] for s, which stores the next job of an id and must be complete otherwise.
+// stored may be nil.
 func (o Operator) addReplacedToHistory(ctx context.Context, s *effects.Step, stored *store.Execution) (isKept bool) {
 	if stored == nil || !record.HasEndedAsJob(stored) {
 		return false
 	}
 	kind, err := o.kindOf(ctx, stored.DefinitionID)
 	s.Check(err)
-	earlier := record.EarlierJob(stored, kind.History)
-	hidden.Of(&s.Commit).EarlierJob = earlier
-	return earlier != nil
+	return record.ReplaceJob(&s.Commit, stored, kind.History)
 }
 
 // deleteOutlived removes the earlier jobs that retention has left at an id without an execution, and reports whether there were any.
@@ -74,14 +72,24 @@ func (o Operator) terminate(ctx context.Context, s *effects.Step, first *store.I
 	s.Check(o.cancelAllEvents(ctx, x))
 	s.Abort(record.Terminated, !record.HasStarted(x))
 	if kind.IsJob && first != nil {
-		o.storeJobRecord(x, kind, first)
+		o.storeJobRecord(s, kind, first, o.parkedLabels(ctx, s, first))
 	}
 	s.Ended()
 }
 
-// storeJobRecord stores in x the record of the job that start would have run, and that an operator has ended.
-func (o Operator) storeJobRecord(x *store.Execution, kind cleanup.Kind, start *store.InboxEntry) {
+// parkedLabels returns the labels that start was parked with. It stores an error in s.
+func (o Operator) parkedLabels(ctx context.Context, s *effects.Step, start *store.InboxEntry) []store.Label {
+	labels, err := tables.Jobs{Store: o.Store.Sync()}.ParkedLabels(ctx, start)
+	s.Check(err)
+	return labels
+}
+
+// storeJobRecord makes s store the record and the labels of the job that start would have run, and that an operator has ended.
+func (o Operator) storeJobRecord(s *effects.Step, kind cleanup.Kind, start *store.InboxEntry, labels []store.Label) {
+	x := s.Commit.Execution
+	s.Commit.Labels = append(s.Commit.Labels, labels...)
 	end := lifecycle.EndOfJob(x, start)
+	end.Labels = labels
 	end.WithoutInput, end.WithKey = kind.Unrecorded, record.IsRetainedIfCancelled(&start.Event, kind.History)
 	record.MarkReusable(x)
 	record.KeepJob(x, end, hidden.Of(o.Store.Sync()).Limits().MaxState/2)

@@ -68,8 +68,8 @@ func (o Operator) DefinitionOf(ctx context.Context, name string) (d Definition, 
 }
 
 // CancelJob ends the job of a start as cancelled, and removes the start. If a worker is running the job, either the
-// worker's commit or this one fails with a conflict.
-func (o Operator) CancelJob(ctx context.Context, d Definition, start *store.InboxEntry) error {
+// worker's commit or this one fails with a conflict. labels are those that start was parked with.
+func (o Operator) CancelJob(ctx context.Context, d Definition, start *store.InboxEntry, labels []store.Label) error {
 	stored, err := o.loadOrNil(ctx, start.ExecutionID)
 	if err != nil {
 		return err
@@ -85,8 +85,7 @@ func (o Operator) CancelJob(ctx context.Context, d Definition, start *store.Inbo
 	record.EndSuspension(x)
 	record.Begin(x)
 	s.Abort(record.Cancelled, true)
-	o.storeJobRecord(x, d.Kind, start)
-	o.addReplacedToHistory(ctx, s, stored)
+	o.storeJobRecord(s, d.Kind, start, labels)
 	s.Ended()
 	s.Commit.Take(start)
 	if record.IsCall(&start.Event) {
@@ -94,6 +93,10 @@ func (o Operator) CancelJob(ctx context.Context, d Definition, start *store.Inbo
 	}
 	if d.HasWorkers && !d.IsPaused {
 		s.Wake(x.DefinitionID, x.ID, record.Wake{Discarded: []int64{start.Seq}, Deleted: true})
+	}
+	o.addReplacedToHistory(ctx, s, stored)
+	if stored != nil && record.HasEndedAsJob(stored) {
+		record.KeepNewerJob(&s.Commit, stored, d.History)
 	}
 	return o.commitStep(ctx, s)
 }

@@ -110,12 +110,12 @@ func (o Operator) carryOutCancel(ctx context.Context, events lookup.Events, kind
 	s := effects.New(ctx, o.Store.Sync(), x)
 	record.Begin(x)
 	s.Abort(record.Cancelled, true)
-	o.storeJobRecord(x, kind, start)
-	o.addReplacedToHistory(ctx, s, stored)
+	o.storeJobRecord(s, kind, start, o.parkedLabels(ctx, s, start))
 	s.Ended()
 	s.Check(o.CancelEventsBefore(ctx, x, request))
 	s.WakeAfterCancel(request.Seq)
 	s.Commit.Take(request)
+	o.addReplacedToHistory(ctx, s, stored)
 	if err := o.commitStep(ctx, s); err != nil {
 		return err
 	}

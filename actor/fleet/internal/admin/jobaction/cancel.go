@@ -181,7 +181,7 @@ func (w *work) endAtOnce(ctx context.Context, d control.Definition, job joblist.
 	if err != nil {
 		return err
 	}
-	return w.Mender.CancelJob(ctx, d, start)
+	return w.Mender.CancelJob(ctx, d, start, job.Labels)
 }
 
 func (w *work) terminateUnstarted(ctx context.Context, p *plan) error {

@@ -93,7 +93,9 @@ func (w *work) planRerunsAtID(p *plan, started map[string]bool) {
 	isOutdated := slices.ContainsFunc(p.Others, func(job joblist.Row) bool { return job.SentAt.After(latest.SentAt) })
 	isBusy := slices.ContainsFunc(p.Others, func(job joblist.Row) bool { return isStart(job) && job.State != jobrows.Parked })
 	isNamed := len(w.Query.IDs) == 1 && len(p.Selected) == 1
+	newestSuccess := p.newestSuccess()
 	w.leaveOut(p, func(job joblist.Row) string {
+		isUndo := job.State == jobrows.Cancelled && dueTimeOfRerun(job).IsZero()
 		isRecentRerun := job.RerunOf != "" && job.State != jobrows.Cancelled && time.Since(job.FinishedAt) < repetitionWindow
 		switch {
 		case started[job.Record.Fingerprint(job.ID)]:
@@ -106,6 +108,8 @@ func (w *work) planRerunsAtID(p *plan, started map[string]bool) {
 			return "its subject has an unfinished job"
 		case isSubject && !isNamed && (isOutdated || job.Rank != latest.Rank): // Its input would replace a newer one.
 			return "its subject has had a later job"
+		case isUndo && !isNamed && isSuperseded(job, newestSuccess):
+			return "a newer job of its id has succeeded; to run it anyway, select it by its id"
 		}
 		return w.refusalOfUncounted(job)
 	})

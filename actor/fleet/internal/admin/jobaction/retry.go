@@ -81,8 +81,7 @@ func (w *work) leaveOutObsolete(ctx context.Context, plans []*plan) (err error) 
 func (w *work) whyObsolete(ctx context.Context, job joblist.Row, newestSuccess time.Time) (string, error) {
 	// Another attempt of a retrying job would come anyway. And OnJobFailure cleans up after its own job.
 	hasStopped := job.State == jobrows.Failed || job.State == jobrows.Parked && !job.IsEnding
-	isTick := job.ID == record.TickJobsID(job.Definition) // Tuesday's billing does not replace Monday's.
-	if hasStopped && !isTick && newestSuccess.After(job.SentAt) {
+	if hasStopped && isSuperseded(job, newestSuccess) {
 		return "a newer job of its id has succeeded; to retry it anyway, select it by its id", nil
 	}
 	if w.Query.Parent != "" {
@@ -93,6 +92,11 @@ func (w *work) whyObsolete(ctx context.Context, job joblist.Row, newestSuccess t
 		why += "; to retry it anyway, select it by its id or its parent"
 	}
 	return why, err
+}
+
+func isSuperseded(job joblist.Row, newestSuccess time.Time) bool {
+	isTick := job.ID == record.TickJobsID(job.Definition) // Tuesday's billing does not replace Monday's.
+	return !isTick && newestSuccess.After(job.SentAt)
 }
 
 func (w *work) whyAbandoned(ctx context.Context, job joblist.Row) (string, error) {

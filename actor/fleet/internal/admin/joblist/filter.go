@@ -51,7 +51,8 @@ func (f filter) movedSince() time.Time {
 }
 
 // keeps reports whether a row matches. It also replaces the row's input by the part that may be shown.
-func (f filter) keeps(row *Row, labels []store.Label) bool {
+func (f filter) keeps(row *Row) bool {
+	labels := row.Labels
 	lacks := func(l store.Label) bool { return !slices.Contains(labels, l) }
 	switch {
 	case !f.wants(row.State), row.ActiveAt.Before(f.Since), f.Undo != "" && !f.isOfCancellation(row):

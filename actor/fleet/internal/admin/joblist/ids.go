@@ -37,7 +37,7 @@ func newIDFinder(s *source, window int) *idFinder {
 	f := &idFinder{source: s, window: window}
 	f.sources = []*idSource{f.amongStarts(), f.amongExecutions(), f.amongEarlierJobs()}
 	if labels := s.filter.Labels; len(labels) > 0 {
-		f.sources = []*idSource{{indexes: []tables.IDIndex{s.table.LabelledByID(labels[0])}}, f.amongParked()}
+		f.sources = []*idSource{{indexes: []tables.IDIndex{s.table.LabelledByID(labels[0])}}, f.amongParked(), f.amongEarlierJobs()}
 	}
 	if prefix := s.filter.Prefix; prefix != "" {
 		f.unseen = tables.IDBounds{From: prefix, Below: names.PrefixEnd(prefix)}

@@ -6,7 +6,7 @@
 //
 // Neither inputs nor errors have an index, so a search reads the newest rows up to a bound, and reports how far back it
 // has read. Prefixes of ids and labels do have indexes, so a search finds their older rows too. The labels
-// of parked jobs have none, so a filter or a search by label also reads the parked jobs.
+// of parked and of earlier jobs have none, so a filter by label also reads those jobs.
 //
 // The same rows can be read by id, which finds each job once even while jobs move between the tables: see walk.go.
 package joblist
@@ -61,14 +61,14 @@ type Query struct {
 	Undo string
 	// Only, if set, is a final test of each row that the other fields select.
 	Only func(*Row) bool
-	// Labels selects the rows with all of these labels, among the id's labels and [Row.ParkedLabels].
+	// Labels selects the rows with all of these among [Row.Labels].
 	Labels []store.Label
 	// Error selects the rows whose last error contains it, ignoring case.
 	Error string
 	// Cause selects the failed jobs and runs whose error has this [errortext.Codes.Cause].
 	Cause string
 	// Search holds words that must all match. A word matches a part of the id, the definition, an error or the input,
-	// ignoring case. It also matches a label of the id, as name=value or by its value alone. A number of up to five
+	// ignoring case. It also matches one of its labels, as name=value or by its value alone. A number of up to five
 	// digits does not match the generated part of an id. A search may also have fields and phrases: see search.go.
 	Search string
 	// Show returns the part of an input that may be shown and searched, or "". It gets a job's input as the start event
@@ -153,11 +153,8 @@ func openSource(ctx context.Context, s *store.Store, q Query) (_ *source, err er
 	return from, nil
 }
 
-func (s *source) selects(row *Row, labels []store.Label) bool {
-	for name, value := range row.ParkedLabels {
-		labels = append(labels, store.Label{Name: name, Value: value})
-	}
-	isSelected := s.catalog.has(row.Definition) && s.filter.keeps(row, labels)
+func (s *source) selects(row *Row) bool {
+	isSelected := s.catalog.has(row.Definition) && s.filter.keeps(row)
 	return isSelected && (s.filter.Only == nil || s.filter.Only(row))
 }
 

@@ -108,7 +108,7 @@ func (r *reader) open(ctx context.Context, at cursor, limit int) error {
 		r.streams[scanned(table)].passed = setOf(hits[table])
 	}
 	if isAll {
-		r.openParkedWithLabels(r.streams[scanned(tables.AmongStarts)])
+		r.openUnindexedLabels()
 		return nil
 	}
 	r.openEarlierJobs(r.streams[scanned(tables.AmongEarlierJobs)])
@@ -127,7 +127,7 @@ func setOf(keys []tables.JobKey) map[tables.JobKey]bool {
 }
 
 // findByIndex returns the keys that indexes find for the prefix and the labels. It also tries the terms of the search
-// as prefixes and as labels. isAll is true if no other row can match, except by [Row.ParkedLabels].
+// as prefixes and as labels. isAll is true if no other row can match, except by labels that no index has.
 func (r *reader) findByIndex(ctx context.Context) (all tables.JobKeys, isAll bool, _ error) {
 	if r.filter.namesIDs() {
 		ids, err := r.namedIDs(ctx)
@@ -188,11 +188,16 @@ func (r *reader) findByIndex(ctx context.Context) (all tables.JobKeys, isAll boo
 	return all, false, err
 }
 
-// openParkedWithLabels adds the parked jobs to s if the filter has labels, since theirs are in no index.
-func (r *reader) openParkedWithLabels(s *stream) {
-	if len(r.filter.Labels) == 0 || r.filter.namesIDs() || !r.filter.wants(jobrows.Parked) {
+// openUnindexedLabels adds the earlier and the parked jobs if the filter has labels, since theirs are in no index.
+func (r *reader) openUnindexedLabels() {
+	if len(r.filter.Labels) == 0 || r.filter.namesIDs() {
 		return
 	}
+	r.openEarlierJobs(r.streams[scanned(tables.AmongEarlierJobs)])
+	if !r.filter.wants(jobrows.Parked) {
+		return
+	}
+	s := r.streams[scanned(tables.AmongStarts)]
 	for _, name := range r.catalog.definitions {
 		for _, events := range jobrows.RangesOf(name, jobrows.Parked) {
 			s.addRange(tables.RangeOfEvents(events))

@@ -42,8 +42,9 @@ type Row struct {
 	ActiveAt time.Time
 	// FailedAt is when the last attempt of a parked or retrying job has ended, if that is known.
 	FailedAt time.Time
-	// ParkedLabels are the labels of the attempt that has parked a job. They are not filtered by [Query.Show].
-	ParkedLabels map[string]string
+	// Labels are its own, and not those that other jobs have given its id. A job that has not ended has them only while
+	// it is parked. They are not filtered by [Query.Show].
+	Labels []store.Label
 	// Rank orders the jobs of its id: see [tables.JobRow.Rank].
 	Rank int64
 	// Parent is the execution that has spawned it, or "".
@@ -101,6 +102,10 @@ func rowOf(it *tables.JobRow) (Row, bool) {
 	if isKept {
 		row.Record, row.RerunOf = &job, job.RerunOf()
 	}
+	row.Labels = record.SortedLabels(job.Labels)
+	if isOnlyCommit := x.Version == 1; row.IsRun || isOnlyCommit { // The labels of the id are all its own.
+		row.Labels = it.Labels
+	}
 	row.ActiveAt = cmp.Or(x.FinishedAt, x.UpdatedAt, it.MovedAt)
 	if it.Unreadable {
 		row.Error = "Its stored state cannot be read."
@@ -118,7 +123,7 @@ func (row *Row) describeStart(it *tables.JobRow) {
 	parent, _ := record.ParentIn(&it.Start.Event)
 	row.Rank, row.Parent = it.Rank(), parent.ID
 	row.StartID = it.Start.Event.ID
-	row.ParkedLabels = it.ParkedLabels
+	row.Labels = it.Labels
 	row.Waiters = record.WaitersIn(&it.Start.Event)
 	row.Prefix = record.PrefixIn(&it.Start.Event)
 	row.RerunOf = record.RerunIn(&it.Start.Event)
@@ -140,6 +145,22 @@ func (row *Row) describeStart(it *tables.JobRow) {
 	case jobrows.Parked, jobrows.Retrying:
 		row.FailedAt = it.TriedAt
 	}
+}
+
+// LabelValues returns its labels by name.
+func (row Row) LabelValues() map[string]string { return record.LabelsAfter(row.Labels) }
+
+// Digest returns the [record.DigestOfStart] of a job, or 0 if that is not known.
+func (row Row) Digest() uint32 {
+	switch {
+	case row.StartID != "":
+		return record.DigestOfStart(row.StartID)
+	case row.Record == nil:
+		return 0
+	case row.Record.Key != "":
+		return record.DigestOfStart(row.Record.Key)
+	}
+	return row.Record.Digest
 }
 
 // When returns the time that lists show.

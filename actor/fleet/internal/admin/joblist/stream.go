@@ -110,7 +110,7 @@ func (r *reader) judge(s *stream, it *tables.JobRow, turns []jobrows.FailedTurn)
 	row, isListed := rowOf(it)
 	row.noteFailedTurn(turns)
 	s.backTo = cmp.Or(row.At, s.backTo)
-	if isListed && r.selects(&row, it.Labels) {
+	if isListed && r.selects(&row) {
 		s.matches = append(s.matches, match{row, s.loaded})
 	}
 }

@@ -52,7 +52,7 @@ func UnlistedTicks(ctx context.Context, s *store.Store, q Query) ([]UnlistedTick
 			continue
 		}
 		row := Row{ID: x.ID, Definition: x.DefinitionID, Info: InfoOf[jobrows.State](nil, failed)}
-		if f.keeps(&row, nil) {
+		if f.keeps(&row) {
 			ticks = append(ticks, UnlistedTick{ID: x.ID, Definition: x.DefinitionID})
 		}
 	}

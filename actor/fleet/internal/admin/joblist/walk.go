@@ -65,7 +65,7 @@ func (w *walker) read(ctx context.Context) ([]visited, error) {
 	for _, it := range rows {
 		if row, isListed := rowOf(it); isListed {
 			row.noteFailedTurn(turns)
-			isSelected := w.selects(&row, it.Labels)
+			isSelected := w.selects(&row)
 			jobs = append(jobs, visited{row, isSelected})
 		}
 	}

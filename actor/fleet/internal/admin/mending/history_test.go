@@ -338,7 +338,7 @@ func TestMendedJobStaysIfItIsCancelledWhileItWaits(t *testing.T) {
 		w.ok(w.op.MendJob(w.ctx, "a", w.wantHistory("a", "done 2", "failed fail 1")[1].Key))
 		w.cancel("a")
 		settle()
-		if jobs := w.wantHistory("a", "cancelled fail 1", "cancelled slow 3"); len(jobs) == 2 && jobs[0].Error != errDown.Error() {
+		if jobs := w.wantHistory("a", "cancelled fail 1", "cancelled slow 3", "done 2"); len(jobs) == 3 && jobs[0].Error != errDown.Error() {
 			w.Errorf("the mended job is %+v", jobs[0])
 		}
 	})
@@ -358,7 +358,7 @@ func TestEachMendedJobStaysIfSeveralAreCancelled(t *testing.T) {
 		w.ok(w.op.Suspend(w.ctx, "a"))
 		w.ok(w.op.Resume(w.ctx, "a"))
 		w.unpause("j")
-		w.wantHistory("a", "done 5", "cancelled fail 3", "cancelled fail 2", "cancelled fail 1")
+		w.wantHistory("a", "done 5", "cancelled fail 3", "cancelled fail 2", "cancelled fail 1", "done 4")
 	})
 }
 

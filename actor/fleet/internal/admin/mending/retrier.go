@@ -121,7 +121,7 @@ func (r *Retrier) checkIsIdle(ctx context.Context, x *store.Execution) error {
 // moveToHistory stores the failed job x as an earlier job, and makes its id queued.
 func (m Mender) moveToHistory(ctx context.Context, x *store.Execution) error {
 	c := &store.Commit{Execution: record.Requeued(x)}
-	hidden.Of(c).EarlierJob = record.EarlierJob(x, 0)
+	hidden.Of(c).EarlierJob = record.RowOfJob(x, 0)
 	return m.Commit(ctx, c)
 }
 

@@ -99,7 +99,7 @@ func (ex *Executor) cancelExecution(s *effects.Step, c *lifecycle.Cancellation) 
 	if err != nil {
 		return fault.Unreachable(err)
 	}
-	ex.recordFinishedJob(c.Execution, start)
+	ex.recordCancelledJob(s, start)
 	if ending.CancelEvents {
 		ex.withdrawEarlierEvents(s, c)
 	}
@@ -155,7 +155,7 @@ func (ex *Executor) cancelChildJob(s *effects.Step, c *lifecycle.Cancellation) e
 	// c.Start is the child's start event, if that still waits in the inbox. The job's record takes its input from that
 	// event, and the same commit removes the event, so that the job cannot run afterwards.
 	if start := c.Start.Value; start != nil {
-		ex.recordFinishedJob(c.Execution, start)
+		ex.recordCancelledJob(s, start)
 		s.Commit.Take(start)
 	}
 	return ex.AddStep(s)

@@ -86,7 +86,7 @@ func (ex *Executor) endJobAsFailed(start *store.InboxEntry, jobErr error) error 
 		record.EndSuspension(x) // The step removes the event that halted the execution, so the halt ends too.
 	}
 	s.End(store.StatusFailed, record.Failed, fault.Text(jobErr))
-	ex.recordFinishedJob(x, start)
+	ex.recordFinishedJob(x, start, ex.batch.failedLabels)
 	// This tells the job's parent, if it has one.
 	s.Ended()
 	if record.IsCall(&start.Event) {

@@ -13,13 +13,13 @@ import (
 )
 
 // An id has one execution, which the next job with that id replaces. This file moves finished jobs to the id's history,
-// so that they can still be listed: see record.EarlierJob.
+// so that they can still be listed: see record.ReplaceJob.
 
 // archiveReplacedJob makes c, the commit that stores the id's next job, move the stored, finished job to the history.
-// [record.EarlierJob] decides whether that job is kept at all. It does nothing if the definition is not a job.
+// [record.ReplaceJob] decides whether that job is kept at all. It does nothing if the definition is not a job.
 func (ex *Executor) archiveReplacedJob(c *store.Commit) {
 	if ex.def.Job {
-		hidden.Of(c).EarlierJob = record.EarlierJob(ex.Stored, ex.def.History)
+		record.ReplaceJob(c, ex.Stored, ex.def.History)
 	}
 }
 
@@ -60,7 +60,11 @@ func (ex *Executor) archiveWithdrawnJob(start *store.InboxEntry) error {
 	if archived != nil {
 		return nil
 	}
-	job := ex.newCancelledJob(start)
+	labels, err := ex.parkedLabels(start)
+	if err != nil {
+		return err
+	}
+	job := ex.newCancelledJob(start, labels)
 
 	// The commit only adds the row to the history. So it stores a copy of the stored execution, and undoes a restart
 	// that was made in memory. Clearing replacesFinished keeps submit from moving the stored job to the history too.
@@ -75,7 +79,7 @@ func (ex *Executor) archiveWithdrawnJob(start *store.InboxEntry) error {
 
 // newCancelledJob builds the finished execution of a job that was cancelled while its start event waited. That
 // execution is never stored. It only supplies the job's row in the history.
-func (ex *Executor) newCancelledJob(start *store.InboxEntry) *store.Execution {
+func (ex *Executor) newCancelledJob(start *store.InboxEntry, labels []store.Label) *store.Execution {
 	job := record.New(ex.def.Name, ex.id)
 	record.SetParentFromStart(job, start)
 	record.End(job, store.StatusCancelled, record.Cancelled, noErrorText)
@@ -84,6 +88,6 @@ func (ex *Executor) newCancelledJob(start *store.InboxEntry) *store.Execution {
 	if earliest := ex.Stored.FinishedAt.Add(time.Millisecond); job.FinishedAt.Before(earliest) {
 		job.FinishedAt = earliest
 	}
-	ex.recordFinishedJob(job, start)
+	ex.recordFinishedJob(job, start, labels)
 	return job
 }

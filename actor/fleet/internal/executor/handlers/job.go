@@ -20,13 +20,14 @@ func (ex *Executor) isJobStart(e *store.InboxEntry) bool {
 	return ex.def.Job && e != nil && e.Event.Kind == record.StartKind
 }
 
-// recordFinishedJob stores a job's record, with its input and its last attempt, in the execution x. It does nothing
+// recordFinishedJob stores a job's record, with its input, labels and last attempt, in the execution x. It does nothing
 // unless x has finished and start is the start event of a job. start may be nil.
-func (ex *Executor) recordFinishedJob(x *store.Execution, start *store.InboxEntry) {
+func (ex *Executor) recordFinishedJob(x *store.Execution, start *store.InboxEntry, labels []store.Label) {
 	if !ex.isJobStart(start) || !x.Status.Finished() {
 		return
 	}
 	end := lifecycle.EndOfJob(x, start)
+	end.Labels = labels
 	// With WithoutRecord, only a failed job keeps its input.
 	end.WithoutInput = ex.def.Unrecorded && x.Status != store.StatusFailed
 	// The record can include a key, which is the id of the start event. A cancelled job's start may stay in the inbox.

@@ -1,7 +1,11 @@
 package handlers
 
 import (
+	"github.com/quorate/quorate/actor/fleet/internal/effects"
+	"github.com/quorate/quorate/actor/fleet/internal/format/record"
+	"github.com/quorate/quorate/actor/fleet/internal/rules/fault"
 	"github.com/quorate/quorate/actor/fleet/internal/rules/lifecycle"
+	"github.com/quorate/quorate/actor/fleet/internal/tables"
 	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/store"
 )
@@ -25,12 +29,22 @@ func (ex *Executor) labelsToPark(e *store.InboxEntry) map[string]string {
 	if len(set) == 0 || ex.batch.failedSeq != e.Seq || hidden.Of(ex.store.Sync()).Check(set, nil) != nil {
 		return nil
 	}
-	labels := make(map[string]string)
-	for _, l := range set {
-		labels[l.Name] = l.Value
-		if l.Value == "" {
-			delete(labels, l.Name)
-		}
+	return record.LabelsAfter(set)
+}
+
+// parkedLabels returns the labels that the start of a job was parked with. start may be nil.
+func (ex *Executor) parkedLabels(start *store.InboxEntry) ([]store.Label, error) {
+	if !ex.isJobStart(start) {
+		return nil, nil
 	}
-	return labels
+	labels, err := tables.Jobs{Store: ex.store.Sync()}.ParkedLabels(ex.ctx, start)
+	return labels, fault.Unreachable(err)
+}
+
+// recordCancelledJob is [Executor.recordFinishedJob] for s, which cancels the job of start. start may be nil.
+func (ex *Executor) recordCancelledJob(s *effects.Step, start *store.InboxEntry) {
+	labels, err := ex.parkedLabels(start)
+	s.Check(err)
+	s.Commit.Labels = append(s.Commit.Labels, labels...)
+	ex.recordFinishedJob(s.Commit.Execution, start, labels)
 }

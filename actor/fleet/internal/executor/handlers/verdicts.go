@@ -127,7 +127,7 @@ func (ex *Executor) PerformStep(s *effects.Step, e *store.InboxEntry, isFirstEve
 		record.EndSuspension(x) // The event that halted the execution has now succeeded.
 	}
 	if x.Status.Finished() {
-		ex.recordFinishedJob(x, e)
+		ex.recordFinishedJob(x, e, s.Commit.Labels)
 		ex.cancelSuccessors(s, e)
 		s.Ended() // This tells the parent and the callers, and cancels the children of a cancelled execution.
 		ex.wakeForParkedStart(s)

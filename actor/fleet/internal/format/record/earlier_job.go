@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/internal/json/jsontext"
 	"github.com/quorate/quorate/internal/sql/plan"
 	"github.com/quorate/quorate/store"
@@ -19,13 +20,37 @@ import (
 // HasEndedAsJob reports whether x is a finished job with a stored [Job] record.
 func HasEndedAsJob(x *store.Execution) bool { return x.Status.Finished() && x.History.Has(jobKey) }
 
-// EarlierJob returns the row for a finished job that is about to be replaced, or nil if the job is not retained.
-// history is the number of jobs that its id retains, including the new one.
-func EarlierJob(x *store.Execution, history int) *plan.EarlierJob {
-	if x.Status != store.StatusFailed && history <= 1 {
-		return nil
+// ReplaceJob completes c, which stores the next job of an id in place of the finished job stored. history is the number
+// of jobs that the id retains, including the next one. It reports whether the stored job is retained.
+//
+// A cancelled job has done no work, so it does not remove a success. Without that, a retry or an undo could not tell that an
+// input is outdated.
+func ReplaceJob(c *store.Commit, stored *store.Execution, history int) (isRetained bool) {
+	var row *plan.EarlierJob
+	switch {
+	case c.Execution.Status == store.StatusCancelled && stored.Status == store.StatusDone:
+		row = RowOfJob(stored, max(history, 2))
+	case stored.Status == store.StatusFailed, history > 1:
+		row = RowOfJob(stored, history)
 	}
-	return RowOfJob(x, history)
+	hidden.Of(c).EarlierJob = row
+	return row != nil
+}
+
+// KeepNewerJob changes c, which cancels a single job, if the job stored is newer. That one then stays the id's execution,
+// and the cancelled job goes to the history.
+func KeepNewerJob(c *store.Commit, stored *store.Execution, history int) {
+	if cancelled := c.Execution; wasSentBefore(cancelled, stored) {
+		hidden.Of(c).EarlierJob = RowOfJob(cancelled, history)
+		c.Execution, c.Labels = stored.Clone(), nil
+	}
+}
+
+// wasSentBefore reports whether the finished job x is known to be older than the finished job other.
+func wasSentBefore(x, other *store.Execution) bool {
+	job, _ := JobOf(x)
+	otherJob, _ := JobOf(other)
+	return job.Sent != 0 && job.Sent < otherJob.Sent
 }
 
 // IsRetainedIfCancelled reports whether a job that is cancelled while it waits gets a row in its id's history.
@@ -33,7 +58,7 @@ func IsRetainedIfCancelled(start *store.Event, history int) bool {
 	return history > 1 || MendsOf(start) > 0
 }
 
-// RowOfJob is [EarlierJob] for a job that is retained whatever its outcome. It returns nil if x has no [Job] record.
+// RowOfJob returns the row of a job in a history of that many jobs. It returns nil if x has no [Job] record.
 func RowOfJob(x *store.Execution, history int) *plan.EarlierJob {
 	if !HasEndedAsJob(x) {
 		return nil

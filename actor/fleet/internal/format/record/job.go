@@ -2,6 +2,9 @@ package record
 
 import (
 	"cmp"
+	"hash/fnv"
+	"maps"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -52,6 +55,39 @@ type Job struct {
 	// Due is the time for which a cancelled job was scheduled, in milliseconds since 1970, or 0 if it was due already.
 	// It is nil for other jobs, and for those that a release up to 0.7 has cancelled.
 	Due *int64 `json:"due"`
+	// Labels are the labels that the job itself has set. Those in the index belong to its id. Releases up to 0.14 did not
+	// store them.
+	Labels map[string]string `json:"labels"`
+	// Digest is [DigestOfStart], or 0 if a release up to 0.14 has ended the job.
+	Digest uint32 `json:"digest"`
+}
+
+// DigestOfStart tells apart the jobs that were sent to one id in the same millisecond. startID is the id of a job's start
+// event, which a retry keeps.
+func DigestOfStart(startID string) uint32 {
+	digest := fnv.New32a()
+	_, _ = digest.Write([]byte(startID)) // It never fails.
+	return digest.Sum32()
+}
+
+// LabelsAfter returns the labels that remain after some were set or removed, in that order.
+func LabelsAfter(changes []store.Label) map[string]string {
+	labels := make(map[string]string)
+	for _, l := range changes {
+		labels[l.Name] = l.Value
+		if l.Value == "" {
+			delete(labels, l.Name)
+		}
+	}
+	return labels
+}
+
+// SortedLabels returns labels by their names.
+func SortedLabels(values map[string]string) (labels []store.Label) {
+	for _, name := range slices.Sorted(maps.Keys(values)) {
+		labels = append(labels, store.Label{Name: name, Value: values[name]})
+	}
+	return labels
 }
 
 // SentAt returns when the job was sent, or the zero time.
@@ -93,6 +129,8 @@ type JobEnd struct {
 	MayHaveEmitted bool
 	// Due is [Job.Due].
 	Due *int64
+	// Labels are the changes from which [Job.Labels] result.
+	Labels []store.Label
 }
 
 // HasLargeInput reports whether the record of a job omits its input, unless the job fails.
@@ -116,10 +154,11 @@ func KeepJob(x *store.Execution, end JobEnd, room int) {
 	}
 	hasFailed := x.Status == store.StatusFailed
 	wantsInput := !end.WithoutInput && (hasFailed || !HasLargeInput(end.Start))
-	if end.Stack != "" && keep(end.addTo(x.History, wantsInput, hasFailed)) {
+	hasExtras := end.Stack != "" || len(end.Labels) > 0
+	if hasExtras && keep(end.addTo(x.History, wantsInput, hasFailed)) {
 		return
 	}
-	end.Stack = "" // A retry needs the input, so the stack is dropped first.
+	end.Stack, end.Labels = "", nil // A retry needs the input, so these are dropped first.
 	if !keep(end.addTo(x.History, wantsInput, hasFailed)) {
 		keep(end.addTo(x.History, false, false))
 	}
@@ -136,6 +175,8 @@ func (end JobEnd) addTo(history store.Object, withInput, toMend bool) string {
 	}
 	text = append(text, `"`+jobKey+`":{"attempts":`...)
 	text = strconv.AppendInt(text, int64(end.Attempts), 10)
+	text = append(text, `,"digest":`...)
+	text = strconv.AppendUint(text, uint64(DigestOfStart(start.ID)), 10)
 	if !start.CreatedTime.IsZero() {
 		text = append(text, `,"sent":`...)
 		text = strconv.AppendInt(text, start.CreatedTime.UnixMilli(), 10)
@@ -159,6 +200,10 @@ func (end JobEnd) addTo(history store.Object, withInput, toMend bool) string {
 	if end.Stack != "" {
 		text = append(text, `,"stack":`...)
 		text = jsontext.AppendQuoted(text, errortext.Storable(end.Stack, errortext.MaxText))
+	}
+	if len(end.Labels) > 0 {
+		text = append(text, `,"labels":`...)
+		text = append(text, cmp.Or(inboxrow.EncodeLabels(LabelsAfter(end.Labels)), "{}")...)
 	}
 	var input string // It may be large, so it is copied only into the result.
 	if withInput {

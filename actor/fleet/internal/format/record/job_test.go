@@ -54,7 +54,7 @@ func FuzzReadEarlierJob(f *testing.F) {
 		if err != nil {
 			return
 		}
-		row := EarlierJob(x, 2)
+		row := RowOfJob(x, 2)
 		if row == nil {
 			t.Fatalf("%s is taken for a finished job", text)
 		}

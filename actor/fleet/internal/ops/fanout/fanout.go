@@ -37,6 +37,9 @@ type Summary struct {
 	// More tells that some children have no row.
 	More bool
 
+	// Definitions are those of the counted children, sorted.
+	Definitions []string
+
 	// states has the [Row.State] of each counted child, by its id.
 	states map[string]string
 }
@@ -161,8 +164,10 @@ func read(ctx context.Context, f *fleet.Fleet, id string, in *fleet.Inspection, 
 		return Summary{}, err
 	}
 	states := make(map[string]string)
+	definitions := make(map[string]bool)
 	for _, child := range slices.Concat(children, rows) {
 		states[child.ID] = child.State()
+		definitions[child.DefinitionID] = true
 	}
 	return Summary{
 		Counts:  count(children, partial),
@@ -170,6 +175,8 @@ func read(ctx context.Context, f *fleet.Fleet, id string, in *fleet.Inspection, 
 		Rows:    rows,
 		More:    partial || len(shown) < len(children),
 		states:  states,
+
+		Definitions: slices.Sorted(maps.Keys(definitions)),
 	}, nil
 }
 

@@ -74,6 +74,11 @@ func RisksOfRetry(ctx context.Context, f *fleet.Fleet, ids []string, isRetried f
 	return outcome.Risks, err
 }
 
+// RisksOfRetryByKey returns the risks of retrying the failed job with a key.
+func RisksOfRetryByKey(ctx context.Context, f *fleet.Fleet, id, key string) (jobaction.Risks, error) {
+	return RisksOfRetry(ctx, f, []string{id}, func(job *joblist.Row) bool { return job.Key == key })
+}
+
 // RisksOfReplay returns the risks of replaying the parked jobs among some events.
 func RisksOfReplay(ctx context.Context, f *fleet.Fleet, seqs []int64) (jobaction.Risks, error) {
 	retry, ids, err := retryOfParked(ctx, f, seqs)

@@ -5,8 +5,11 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/actor/fleet/internal/admin/joblist"
+	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/actor/fleet/internal/rules/lifecycle"
 	"github.com/quorate/quorate/actor/fleet/internal/tables"
+	"github.com/quorate/quorate/internal/sql/jobrows"
 	"github.com/quorate/quorate/store"
 )
 
@@ -37,13 +40,22 @@ func TimesOf(ctx context.Context, f *fleet.Fleet, in *fleet.Inspection) (t Times
 	return t, err
 }
 
-// ParkedLabelsOf reads the labels of the attempt that has parked the job of an inspection.
-func ParkedLabelsOf(ctx context.Context, f *fleet.Fleet, in *fleet.Inspection) (map[string]string, error) {
-	if in.Job == nil || in.Job.State != fleet.JobParked {
-		return nil, nil
+// OwnLabels returns the labels of what was inspected, and those that a job was parked with. ofID are the labels of its id,
+// among which a job has only its own: see [joblist.Row.Labels].
+func OwnLabels(ctx context.Context, f *fleet.Fleet, in *fleet.Inspection, ofID map[string]string) (own, parked map[string]string, _ error) {
+	if in.Job == nil {
+		return ofID, nil, nil
 	}
-	start, err := failingStart(ctx, f, in)
-	return start.ParkedLabels, err
+	if jobrows.State(in.Job.State).IsOpen() {
+		start, err := failingStart(ctx, f, in)
+		return nil, record.LabelsAfter(start.Labels), err
+	}
+	isLast := func(row *joblist.Row) bool { return row.Rank == tables.LastJob }
+	page, err := joblist.ReadByID(ctx, f.Store().Sync(), joblist.Query{IDs: []string{in.Execution.ID}, Only: isLast, Limit: 1})
+	if len(page.Rows) == 0 {
+		return nil, nil, err
+	}
+	return page.Rows[0].LabelValues(), nil, nil
 }
 
 // failingStart reads the row of a parked or retrying job. It is zero for any other.

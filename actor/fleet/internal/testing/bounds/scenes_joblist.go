@@ -26,6 +26,7 @@ func listOfJobs() []bound {
 		is("events that fell due", 3000, 0, "up to 1,000 keys"),
 		is("jobs with a prefix", 3000, 0, "up to 1,000 keys"),
 		is("jobs with a label", 6000, 0, "up to 1,000 ids, with a look for each"),
+		is("labels of a parked job", few, 0, "its key"),
 		is("parked jobs with a label", 300_000, 0, "the latest 100,000 of a definition"),
 		is("sizes of jobs", few, 0, "its keys"),
 		is("rows of jobs", few, 0, "its keys"),
@@ -86,6 +87,7 @@ func (w *world) playJobsByID(f *fleet.Fleet) {
 	}
 	must(tables.Inbox{Store: s}.CancelsAt(w.ctx, []string{"post/scheduled/70", "order/5"}))
 	scheduled := must(joblist.Read(w.ctx, s, joblist.Query{IDs: []string{"post/scheduled/70"}})).Rows[0]
+	must(tables.Jobs{Store: s}.ParkedLabels(w.ctx, &store.InboxEntry{Seq: scheduled.Seq, Parked: true}))
 	w.ok(tables.Inbox{Store: s}.MakeDue(w.ctx, []int64{scheduled.Seq}, time.Now()))
 	if err := (tables.History{Store: s}).Delete(w.ctx, "delivery/busy", true, 7, time.Now()); !errors.Is(err, store.ErrNotFound) {
 		w.Errorf("deleting a job that has ended at another time: got %v, want %v", err, store.ErrNotFound)

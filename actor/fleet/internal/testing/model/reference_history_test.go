@@ -35,6 +35,9 @@ func (w *world) allowsHistory(x *execution, seen []jobView) bool {
 		}
 		seen = seen[1:]
 	}
+	if !w.rulesOf(x).history { // A cancellation may have moved a success to the history.
+		seen = slices.DeleteFunc(slices.Clone(seen), func(v jobView) bool { return v.state == "done" })
+	}
 	for _, job := range slices.Backward(x.ended) {
 		v := jobView{"done", job.input, job.attempts}
 		if job.status == failed {

@@ -11,7 +11,7 @@ import (
 )
 
 // FailingStep describes a group of workflow runs that are stuck at the same step with the same error. Errors
-// that differ only in details such as ids count as the same.
+// that differ only in UUIDs and words with digits count as the same if they have more than five different texts.
 type FailingStep struct {
 	DefinitionID, Step, Error string
 	// Hung reports whether the step is still running after its timeout. If it is false, the step is being

@@ -94,18 +94,18 @@ func TestAnErrorFindsTheRunsThatAListShowsWithIt(t *testing.T) {
 		s.start("payout", "p", 3)
 		s.start("refund", "r", 1)
 		for filter, want := range map[string]string{
-			"-error o9:_status_503":                    "p0 p1 o0 o1 r0",
-			"-error o9:_status_503 -limit 3":           "p0 p1 o0",
-			"-error #:_status_#":                       "p0 p1 p2 o0 o1 o2 r0",
-			"-error o1:_status_503 -exact":             "o1",
-			"-error o9:_status_503 -definition order":  "o0 o1",
-			"-error o9:_status_503 -state retrying":    "o0 o1",
-			"-error o9:_status_503 -status suspended":  "p0 p1",
-			"-error o9:_status_503 -status failed":     "r0",
-			`-error step_"charge":_p9:_status_402`:     "p2",
-			"-error status_503":                        "",
-			"-error o9:_status_402 -prefix o -newest":  "o2",
-			"-error o9:_status_503 -contains P1:_stat": "p1",
+			"-error #:_status_503":                    "p0 p1 o0 o1 r0",
+			"-error #:_status_503 -limit 3":           "p0 p1 o0",
+			"-error #:_status_#":                      "p0 p1 p2 o0 o1 o2 r0",
+			"-error o1:_status_503 -exact":            "o1",
+			"-error #:_status_503 -definition order":  "o0 o1",
+			"-error #:_status_503 -state retrying":    "o0 o1",
+			"-error #:_status_503 -status suspended":  "p0 p1",
+			"-error #:_status_503 -status failed":     "r0",
+			`-error step_"charge":_#:_status_402`:     "p2",
+			"-error status_503":                       "",
+			"-error #:_status_402 -prefix o -newest":  "o2",
+			"-error #:_status_503 -contains P1:_stat": "p1",
 		} {
 			var ids []string
 			for line := range strings.Lines(s.cli("list " + filter)) {
@@ -117,10 +117,10 @@ func TestAnErrorFindsTheRunsThatAListShowsWithIt(t *testing.T) {
 				t.Errorf("list %s: %q, want %q", filter, got, want)
 			}
 		}
-		s.cli("list -by error -error o9:_status_402", `2 +#: status #`)
-		s.cli("list -by error -contains 503", `2 +held up`, `1 +#: status #`)
-		s.browse("?view=executions&error=o9:+status+503", "5 executions", "o1 order running")
-		s.cli("terminate -error o9:_status_402", ": 2")
+		s.cli("list -by error -error #:_status_402", `2 +#: status 402`)
+		s.cli("list -by error -contains 503", `1 +held up.*o1: status 503`, `1 +r0: status 503`)
+		s.browse("?view=executions&error=%23:+status+503", "5 executions", "o1 order running")
+		s.cli("terminate -error #:_status_402", ": 2")
 		s.has(2, store.StatusCancelled)
 	})
 }

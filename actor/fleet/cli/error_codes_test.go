@@ -11,7 +11,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet"
 )
 
-func TestAFilterKeepsTheCodesOfItsRow(t *testing.T) {
+func TestErrorsShareARowOnlyIfTheyHaveManyTexts(t *testing.T) {
 	inShop(t, func(s *shop) {
 		s.deploy(func(f *fleet.Fleet) {
 			fleet.On(fleet.Define[struct{}](f, "order"), fleet.Start, func(ctx context.Context, step *fleet.Step[struct{}], _ struct{}) error {
@@ -28,9 +28,11 @@ func TestAFilterKeepsTheCodesOfItsRow(t *testing.T) {
 		})
 		s.start("order", "x/", 19)
 		time.Sleep(time.Minute)
-		s.cli("parked -by error", `6 +order +Auftrag \d: Fehler 21`, `4 +order +Auftrag \d: Fehler 20`, `-error 'Auftrag #: Fehler 21 \[\w+\] \[codes 2\]'`)
-		s.cli("list -by error -status failed", `6 +Auftrag \d+: Fehler 21 \[codes 2\]`, `3 +Auftrag \d+: Fehler 20 \[codes 2\]`)
-		s.cli("discard -yes -error Auftrag_1:_Fehler_20_[codes_2]", "1 × Auftrag 3: Fehler 20", "!Fehler 21", "4 events")
-		s.cli("delete -yes -status failed -error Auftrag_1:_Fehler_20_[codes_2]", "1 × Auftrag 12: Fehler 20", "!Fehler 21", "3 executions")
+		s.cli("parked -by error", `10 +order +Auftrag #: Fehler #`, `-error 'Auftrag #: Fehler #'`)
+		s.cli("parked -by error -error Auftrag_#:_Fehler_#", `1 +order +Auftrag 3: Fehler 20`)
+		s.cli("list -by error -status failed", `9 +Auftrag #: Fehler #`)
+		s.cli("discard -yes -error Auftrag_3:_Fehler_20", "1 event")
+		s.cli("discard -yes -error Auftrag_#:_Fehler_20", "1 × Auftrag 6: Fehler 20", "!Fehler 21", "3 events")
+		s.cli("delete -yes -status failed -error Auftrag_#:_Fehler_20", "1 × Auftrag 12: Fehler 20", "!Fehler 21", "3 executions")
 	})
 }

@@ -25,7 +25,7 @@ func TestErrorsThatDifferInALaterLineAreCountedApart(t *testing.T) {
 		})
 		s.start("parks", "parks/", 3)
 		time.Sleep(2 * time.Second)
-		filter := errortext.Codes{}.Name("gw\ntimeout")
+		filter := errortext.Name("gw\ntimeout")
 		s.cli("parked -by error", `2 +parks +gw … timeout`, `1 +parks +gw … fraud`, `-error .gw … timeout \[`)
 		s.cli("parked -error "+strings.ReplaceAll(filter, " ", "_"), "parks/1", "parks/2", "!parks/0")
 		s.cli("parked -error gw", "parks/0", "parks/1", "parks/2")

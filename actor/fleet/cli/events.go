@@ -12,7 +12,6 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/ops/selection"
 	"github.com/quorate/quorate/actor/fleet/internal/report/words"
 	"github.com/quorate/quorate/actor/fleet/internal/tables"
-	"github.com/quorate/quorate/internal/base/errortext"
 	"github.com/quorate/quorate/internal/sql/inboxrow"
 	"github.com/quorate/quorate/store"
 )
@@ -45,7 +44,7 @@ func retrying(c *call) error {
 // showFailed shows events that have failed, or counts them by error. first tells that nothing was shown before.
 func (c *call) showFailed(first bool) error {
 	q := c.eventQuery()
-	q.Limit = max(searchedToShow, c.limit)
+	q.Limit, q.ByText = max(searchedToShow, c.limit), q.Error != ""
 	groups, more, err := tables.Inbox{Store: c.Store().Sync()}.FailedEvents(c, q)
 	if err != nil {
 		return err
@@ -96,7 +95,7 @@ func (c *call) showGroups(groups []tables.FailedGroup) error {
 	if c.json {
 		return printEach(c, groups)
 	}
-	t := newTable("", " EVENTS", "DEFINITION", "LATEST ERROR")
+	t := newTable("", " EVENTS", "DEFINITION", "ERROR")
 	for i, g := range groups {
 		t.add(fmt.Sprint(len(g.Seqs)), line(g.DefinitionID, 30), captionLine(captions[i], 120))
 	}
@@ -104,10 +103,8 @@ func (c *call) showGroups(groups []tables.FailedGroup) error {
 	first, text := groups[0], selection.ErrorFilter(groups[0])
 	if c.exact {
 		text = c.errorText
-	} else if first.Filter != "" {
-		text = first.Filter
-	} else if captions[0].SharesFirstLine {
-		text = errortext.Codes{}.Name(selection.WholeError(first))
+	} else if first.Filter != "" || captions[0].SharesFirstLine {
+		text = captions[0].Filter(first.Pattern)
 	}
 	filter := " -definition " + quote(first.DefinitionID) + " -error " + quote(text) + c.sameFilters("definition", "error")
 	if first.DefinitionID == "" { // another service's row, which no filter can name

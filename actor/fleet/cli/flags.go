@@ -62,7 +62,7 @@ func (f *flags) set() *flag.FlagSet {
 	s.BoolVar(&f.exact, "exact", false, "match the text of -error exactly")
 	s.Func("definition", "of this definition, by `NAME`", textFilter(&f.definition))
 	s.Func("parent", "the children of the execution `ID`", textFilter(&f.parent))
-	s.Func("error", "with this error `TEXT`; numbers and ids may differ, status codes may not", textFilter(&f.errorText))
+	s.Func("error", "with this error `TEXT`; a # stands for any word with a digit", textFilter(&f.errorText))
 	s.Func("execution", "for the execution `ID`", textFilter(&f.exec))
 	s.Func("status", "in this `STATUS`: queued, running, suspended, failed, …; may be a list, or repeated", f.addStatuses)
 	s.Func("label", "with the label `NAME=VALUE`; may be repeated", f.addLabel)
@@ -231,7 +231,7 @@ func (f *flags) setLimit(text string) error {
 func (f *flags) query() selection.Executions {
 	return selection.Executions{Exact: f.exact, ListQuery: store.ListQuery{DefinitionID: f.definition, ParentID: f.parent,
 		RootsOnly: f.roots, Error: f.errorText, Labels: f.labels, NotMovedSince: f.idle, FinishedBefore: f.finished,
-		MovedSince: f.since, IDPrefix: f.prefix, NewestFirst: f.newest}}.In(f.statuses).At(f.step, f.state).Containing(f.contains).WithCodes()
+		MovedSince: f.since, IDPrefix: f.prefix, NewestFirst: f.newest}}.In(f.statuses).At(f.step, f.state).Containing(f.contains).WithPattern()
 }
 
 // eventQuery returns the filters for events.

@@ -21,7 +21,7 @@ func TestAFilterOfExecutionsLeadsToTheJobsThatItLeavesOut(t *testing.T) {
 		s.cli("list", `done +mail +done`, `parked +mail +done`, `!retrying +mail`, open+"\n")
 		s.cli("list -prefix done", `done +mail +done`, "!Left out")
 		s.cli("list -contains ROUTE", "no such execution", open+" -contains ROUTE\n")
-		s.cli("list -error mailbox_4_is_full", "has no -error", open+"\n")
+		s.cli("list -error mailbox_#_is_full", "has no -error", open+"\n")
 		s.cli("list -state parked -label customer=bob", "!quorate jobs") // The parked job has not set that label.
 		s.cli("list -status parked -definition mail", "-state parked and your other filters", "quorate parked")
 		s.cli("list -waiting", "-state")
@@ -44,7 +44,7 @@ func TestOnlyALineWithAllFiltersIsOfferedForAChange(t *testing.T) {
 		s.cli("delete -definition mail -status queued", "no such execution", "!quorate jobs")
 		time.Sleep(time.Minute)
 		s.cli("cancel -prefix fresh/ -idle 1s -roots", "nothing was changed", "has no -roots or -idle", "-prefix fresh/\n", "!-cancel")
-		s.cli("cancel -error mailbox_4_is_full", "nothing was changed", "has no -error", "!-cancel", "!17")
+		s.cli("cancel -error mailbox_#_is_full", "nothing was changed", "has no -error", "!-cancel", "!17")
 		s.cli("cancel -prefix fresh/ -since 1h", "Add -cancel", "-prefix fresh/ -since 1h\n")
 		s.cli("suspend -definition mail", "quorate pause mail", "!-cancel")
 		s.browse("?view=executions&when=idle+1s", "cannot filter by idle time", "wider list")
@@ -166,7 +166,7 @@ func TestErrorsWithoutSpacesAreCountedApart(t *testing.T) {
 		s.start("fails", "fails/", 3)
 		time.Sleep(2 * time.Second)
 		s.cli("list -by error", `2 +订单100支付网关超时`, `1 +订单200疑似欺诈已被拒绝`)
-		s.cli("list -error 订单300疑似欺诈已被拒绝", "fails/0", "!/1")
+		s.cli("list -error 订单#疑似欺诈已被拒绝", "fails/0", "!/1")
 		s.cli("parked -by error", "超时", "拒绝")
 	})
 }

@@ -177,9 +177,9 @@ These are the first 1: add filters, or -limit 10.
 		{"list -json -status failed", "", 0, `{"ID":"o-4","DefinitionID":"order","Status":"FAILED","Outcome":"failed"…`},
 		{"list -by error", "", 0, `
 EXECUTIONS  ERROR
-         1  parcel # was lost
+         1  parcel 49 was lost
 
-To see them: quorate list -error 'parcel # was lost'
+To see them: quorate list -error 'parcel 49 was lost'
 `},
 		{"show o-1", "", 0, `…
 Children: 1 running
@@ -212,8 +212,9 @@ SEQ  DEFINITION  EXECUTION  KIND  WAITS SINCE  FAILED  LAST ERROR
   5  order       o-3        paid       0s ago       1  bank: payment o-3-77 refused
 `},
 		{"parked -by error", "", 0, `
-EVENTS  DEFINITION  LATEST ERROR
-     2  order       bank: payment o-3-77 refused
+EVENTS  DEFINITION  ERROR
+     1  order       bank: payment o-3-77 refused
+     1  order       bank: payment o-2-77 refused
 
 To try the first ones again: quorate mend -definition order -error 'bank: payment o-3-77 refused'
 `},
@@ -223,7 +224,8 @@ To try the first ones again: quorate mend -definition order -error 'bank: paymen
 `},
 		{"replay 17", "", 1, `…do not wait any more…`},
 		{"replay -definition order", "y", 0, `By error:
-  2 × bank: payment o-3-77 refused
+  1 × bank: payment o-2-77 refused
+  1 × bank: payment o-3-77 refused
 Replay 2 events? [y/N] To be handled again: 2 events
 `},
 		{"status -late 1ms", "", 5, `…

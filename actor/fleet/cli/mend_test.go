@@ -222,7 +222,7 @@ func TestMendByFilterOnEachEngine(t *testing.T) {
 			o.save("order", id, store.StatusRunning, "")
 			o.sql(`INSERT INTO quorate_inbox(definition_id,execution_id,event,parked,attempts,error) VALUES('order',?,?,1,1,?)`, id, `{"id":"e","kind":"pay"}`, failure)
 		}
-		o.expect(0, "retried: 2 executions", "mend", "-yes", "-prefix", "acme/", "-error", "bank 7 is down")
+		o.expect(0, "retried: 2 executions", "mend", "-yes", "-prefix", "acme/", "-error", "bank # is down")
 		o.expect(0, "retried: 1 execution", "mend", "-yes", "-status", "running", "-contains", "BANK")
 		o.objects(1, "acme/3", "parked")
 		o.expect(0, "Sent note: 4 executions", "send", "-yes", "-definition", "order", "note")

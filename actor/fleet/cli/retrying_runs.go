@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -74,7 +75,7 @@ func (c *call) showRetryingGroups(groups []standing.Group) error {
 	}
 	t := newTable("", " RUNS", "DEFINITION", "STEP", " SINCE", " ATTEMPTS LEFT", "ERROR")
 	for _, g := range groups {
-		t.add(words.Count(g.Runs), line(g.DefinitionID, 30), line(g.Step, 30), words.Ago(g.Since), attemptsLeft(g.AttemptsLeft), errorLine(g.Error, 120))
+		t.add(words.Count(g.Runs), line(g.DefinitionID, 30), line(g.Step, 30), words.Ago(g.Since), attemptsLeft(g.AttemptsLeft), errorLine(cmp.Or(g.Filter, g.Error), 120))
 	}
 	t.print(c.out)
 	scope := ""

@@ -164,14 +164,14 @@ func TestErrorFilter(t *testing.T) {
 		for i, text := range []string{"c1: status 402", "c2: status 402", "c3: status 503", long + "declined", long + "timeout", "two\nlines 1", "two\nlines 2"} {
 			o.fail("t", fmt.Sprint(i), text)
 		}
-		o.objects(5, "", "parked", "-by", "error")
+		o.objects(7, "", "parked", "-by", "error")
 		o.expect(exitUsage, "quorate delete -finished 1ns -error 'c1: status 402'", "purge", "-finished", "1ns", "-error", "c1: status 402", "-yes")
 		for change, show := range map[string]string{"discard": "parked", "delete": "list"} {
 			o.objects(3, "", show, "-error", "#: status #")
 			o.objects(1, "c2", show, "-error", "c2: status 402", "-exact")
 			o.objects(1, "lines 2", show, "-error", "two\nlines 2", "-exact")
-			o.expect(exitUnconfirmed, "  1 × c1: status 402\n  1 × c2: status 402\nD", change, "-error", "c1: status 402")
-			o.expect(0, ": 2 e", change, "-error", "c1: status 402", "-yes")
+			o.expect(exitUnconfirmed, "  1 × c1: status 402\n  1 × c2: status 402\nD", change, "-error", "#: status 402")
+			o.expect(0, ": 2 e", change, "-error", "#: status 402", "-yes")
 			o.expect(0, ": 1 e", change, "-error", long+"timeout", "-yes")
 			o.objects(4, "503", show)
 		}

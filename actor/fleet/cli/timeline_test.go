@@ -50,7 +50,7 @@ Timeline
 		{"list -prefix o- -since 1h -newest", 0, "o-5", "shipment"},
 		{"list -since 1ns", 0, "no such execution", ""},
 		{"list -contains 49", 0, "o-4", "o-5"},
-		{"list -contains LOST -by error", 0, "1  parcel # was lost", ""},
+		{"list -contains LOST -by error", 0, "1  parcel 49 was lost", ""},
 		{"list -contains 48 -by error", 0, "No such execution", ""},
 		{"parked -contains O-3-7", 0, "o-3", "o-2"},
 		{"purge -finished 1ns -contains lost -yes", exitUsage, "delete -finished 1ns -contains lost", ""},

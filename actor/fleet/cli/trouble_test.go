@@ -149,7 +149,7 @@ func TestAnOutageUnderStepsShows(t *testing.T) {
 		w.says("status", `order +- +0 +`+counted+` +0 +(30|1,000\+) `, counted+` runs retrying at charge for 20s, 24 attempts left +quorate jobs -state retrying -definition order`, `connection refused`, `!All is well`)
 		w.says("?", words.Thousands(n)+` being retried`, `connection refused runs of order are retrying at charge for 20s, 24 attempts left`, `!executions have this error`)
 		w.says("metrics", `quorate_events\{quorate_definition="order",quorate_state="retrying"\} (120|1000)\n`, `quorate_step_failing_seconds\{quorate_definition="order",quorate_step="charge",quorate_state="retrying"\} 20\n`)
-		w.says("retrying -by error", words.Thousands(n)+` +order +charge +20s ago +24 +payment \d+: connection refused\n`, `mend -definition order -step charge -state retrying`)
+		w.says("retrying -by error", words.Thousands(n)+` +order +charge +20s ago +24 +payment #: connection refused\n`, `mend -definition order -step charge -state retrying`)
 		w.says("retrying -execution acme/7", `acme/7 +order +charge +20s ago +1 +24 +payment 7`, `!acme/8`)
 		w.says("retrying -contains timeout", `no such event`)
 		w.says("list -by error", counted+` +held up in order at step "charge": payment #: connection refused`)

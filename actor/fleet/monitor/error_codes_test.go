@@ -14,38 +14,72 @@ import (
 
 const failedToSend = "送信に失敗しました（ステータスコード：%d）"
 
-func TestErrorsWithOtherCodesHaveTheirOwnRows(t *testing.T) {
+func TestErrorsWithFewTextsHaveTheirOwnRows(t *testing.T) {
 	testkit.Slow(t)
-	for name, failure := range map[string]func(id int, isFirst bool) string{
-		"HTTP": func(_ int, isFirst bool) string {
-			return fmt.Sprintf(failedToSend, map[bool]int{true: 503, false: 400}[isFirst])
-		},
-		"recurring, beside an id": func(id int, isFirst bool) string {
-			return fmt.Sprintf("Auftrag %d: Fehler %d", 395+id, map[bool]int{true: 21, false: 7}[isFirst])
-		},
+	for _, definition := range []string{"parks", "fails", "retries", "steps", "handles"} {
+		t.Run(definition, func(t *testing.T) {
+			atPost(t, func(t *testing.T, p post) {
+				p.failWithInput()
+				texts := []string{fmt.Sprintf(failedToSend, 21), fmt.Sprintf(failedToSend, 7)}
+				for i, id := range []string{"a", "b", "c"} {
+					p.send(definition, id, texts[i/2])
+				}
+				rows := rowOfErrors.FindAllString(p.get("?errors=all"), -1)
+				if len(rows) != 2 {
+					t.Fatalf("there are %d rows: %.2000s", len(rows), rows)
+				}
+				for i, want := range []string{"a b", "c"} {
+					if got := p.listed(links(rows[i])[0]); got != want {
+						t.Errorf("row %d leads to %q, not %q", i, got, want)
+					}
+					if definition != "handles" {
+						question := p.question(fieldsOf(rows[i]))
+						wants(t, question, fmt.Sprintf("Retry %d ", 2-i), texts[i]+"</li>")
+						lacks(t, question, texts[1-i]+"</li>")
+					}
+				}
+			})
+		})
+	}
+}
+
+func TestErrorsWithManyTextsShareARowThatOpens(t *testing.T) {
+	testkit.Slow(t)
+	for pattern, failure := range map[string]func(i int) string{
+		"order # not found":      func(i int) string { return fmt.Sprintf("order %d not found", 501+i) },
+		"注文#の決済失敗":               func(i int) string { return fmt.Sprintf("注文%dの決済失敗", 501+i) },
+		"user #-#-#-#-# is gone": func(i int) string { return fmt.Sprintf("user 0b5c2f6e-abc%x-4e1f-9a0b-0123456789ab is gone", i) },
 	} {
-		for _, definition := range []string{"parks", "fails", "retries", "steps", "handles"} {
-			t.Run(name+"/"+definition, func(t *testing.T) {
+		for _, definition := range []string{"parks", "fails", "retries", "steps"} {
+			t.Run(pattern+"/"+definition, func(t *testing.T) {
 				atPost(t, func(t *testing.T, p post) {
 					p.failWithInput()
 					var ids []string
 					for i := range 16 {
 						ids = append(ids, string(rune('a'+i)))
-						p.send(definition, ids[i], failure(i, i < 9))
+						p.send(definition, ids[i], failure(min(i, 13)))
 					}
-					rows := rowOfErrors.FindAllString(p.get("?errors=all"), -1)
-					if len(rows) != 2 {
-						t.Fatalf("there are %d rows: %.2000s", len(rows), rows)
+					page := p.get("?errors=all")
+					if n := strings.Count(page, "Most frequent texts"); n != 1 {
+						t.Fatalf("%d rows open: %s", n, page)
 					}
-					for i, want := range [][]string{ids[:9], ids[9:]} {
-						if got := p.listed(links(rows[i])[0]); got != strings.Join(want, " ") {
-							t.Errorf("row %d leads to %q, not %q", i, got, want)
+					rows := strings.Split(page, `<span class="n">`)[1:]
+					if len(rows) != 11 {
+						t.Fatalf("there are %d rows, want one with ten texts: %s", len(rows), page)
+					}
+					for i, want := range []struct {
+						text string
+						ids  []string
+					}{{pattern, ids}, {failure(13), ids[13:]}} {
+						wants(t, rows[i], ">"+want.text+"</a>")
+						link := links(rows[i])[0]
+						if got := p.listed(link); got != strings.Join(want.ids, " ") {
+							t.Errorf("%q leads to %q, not %q", want.text, got, want.ids)
 						}
-						if definition != "handles" {
-							question := p.question(fieldsOf(rows[i]))
-							wants(t, question, fmt.Sprintf("Retry %d ", len(want)), " × ", failure(9*i, i == 0)+"</li>")
-							lacks(t, question, failure(9-9*i, i == 1)+"</li>")
+						if definition != "steps" {
+							wants(t, link, "view=list")
 						}
+						wants(t, p.question(fieldsOf(rows[i])), fmt.Sprintf("Retry %d ", len(want.ids)))
 					}
 				})
 			})
@@ -66,20 +100,6 @@ func TestAConfirmationListsTheErrorsThatItCovers(t *testing.T) {
 			"do=replay&definition=parks", "do=discard&definition=parks", "do=delete&definition=handles",
 		} {
 			wants(t, p.question(fields), "<li>2 × no route</li><li>1 × declined</li>")
-		}
-	})
-}
-
-func TestAConfirmationShowsARareValue(t *testing.T) {
-	atPost(t, func(t *testing.T, p post) {
-		p.failWithInput()
-		for _, definition := range []string{"parks", "handles"} {
-			for i := range 30 {
-				p.send(definition, fmt.Sprint(definition, i), fmt.Sprintf("注文%dの決済失敗 コード:%d", 700+i, 1000001*(1+i/29)))
-			}
-		}
-		for _, fields := range []string{"do=retry-list&definition=parks", "do=replay&definition=parks", "do=delete&definition=handles"} {
-			wants(t, p.question(fields), "<li>29 × 注文#の決済失敗 コード:1000001</li><li>1 × 注文729の決済失敗 コード:2000002</li>")
 		}
 	})
 }
@@ -105,4 +125,21 @@ func TestBrowserRetriesOnlyTheErrorOfARow(t *testing.T) {
 			o.shows(map[string]string{"parked": "To be retried: 9 jobs", "failed": "9 changed"}[state])
 		})
 	}
+}
+
+func TestBrowserRetriesOneTextOfARow(t *testing.T) {
+	o := browseByHand(t).at(t, func(f *fleet.Fleet) { parkedJob.define(f, "mail") })
+	for i := range 20 {
+		o.desk.send("mail", fmt.Sprint("mail/", i), fleet.Start, letter{Template: fmt.Sprintf("order %d not found", 501+min(i, 16))})
+	}
+	o.desk.await("?", "<h1>20 parked")
+	o.open(o.site)
+	o.shows("order # not found")
+	lacks(t, o.text(), "order 517")
+	o.click("Most frequent texts")
+	o.picture("texts")
+	o.shows("order 517 not found")
+	o.click("Retry")
+	o.click("Yes, retry 4 jobs")
+	o.shows("To be retried: 4 jobs")
 }

@@ -6,6 +6,7 @@ import (
 	"context"
 	"fmt"
 	"regexp"
+	"strings"
 	"testing"
 
 	"github.com/quorate/quorate/actor/fleet"
@@ -18,20 +19,20 @@ func TestErrorsThatDifferInALaterLineHaveTheirOwnRows(t *testing.T) {
 		t.Run(definition, func(t *testing.T) {
 			atPost(t, func(t *testing.T, p post) {
 				p.failWithInput()
-				for i, id := range []string{"a", "b", "c"} {
+				for i, id := range strings.Fields("a b c d e f") {
 					p.send(definition, id, fmt.Sprintf("gw\norder %d\ntimeout", i))
 				}
-				p.send(definition, "d", "gw\norder 7\nfraud")
-				p.send(definition, "e", "gw\norder 8\nfraud")
-				p.send(definition, "f", "gw")
-				rows := rowOfErrors.FindAllString(p.get(""), -1)
+				p.send(definition, "g", "gw\norder 7\nfraud")
+				p.send(definition, "h", "gw\norder 7\nfraud")
+				p.send(definition, "i", "gw")
+				rows := closedRows(p.get(""))
 				if len(rows) != 3 {
 					t.Fatalf("there are %d rows: %s", len(rows), rows)
 				}
 				for i, want := range []struct{ text, ids string }{
-					{`^gw … order \d … timeout$`, "a b c"},
-					{`^gw … order \d … fraud$`, "d e"},
-					{`^gw$`, "f"},
+					{`^gw … order # … timeout$`, "a b c d e f"},
+					{`^gw … order 7 … fraud$`, "g h"},
+					{`^gw$`, "i"},
 				} {
 					if got := textOfRow.FindStringSubmatch(rows[i])[1]; !regexp.MustCompile(want.text).MatchString(got) {
 						t.Errorf("row %d says %q", i, got)
@@ -39,10 +40,10 @@ func TestErrorsThatDifferInALaterLineHaveTheirOwnRows(t *testing.T) {
 					if got := p.listed(links(rows[i])[0]); got != want.ids {
 						t.Errorf("row %d leads to %q, not %q", i, got, want.ids)
 					}
-					wants(t, p.question(fieldsOf(rows[i])), fmt.Sprintf("Retry %d ", 3-i))
+					wants(t, p.question(fieldsOf(rows[i])), fmt.Sprintf("Retry %d ", len(strings.Fields(want.ids))))
 				}
 				for _, page := range []string{p.get(links(rows[1])[0]), p.question(fieldsOf(rows[1]))} {
-					wants(t, page, "gw … order # … fraud")
+					wants(t, page, "gw … order 7 … fraud")
 				}
 			})
 		})
@@ -52,14 +53,14 @@ func TestErrorsThatDifferInALaterLineHaveTheirOwnRows(t *testing.T) {
 func TestPanicsAtOnePlaceShareARow(t *testing.T) {
 	atPost(t, func(t *testing.T, p post) {
 		fleet.Job(p.f.Fleet, "panics", func(_ context.Context, l letter) (int, error) { panic("no " + l.To) }, fleet.WithMaxAttempts(1))
-		for i := range 5 {
+		for i := range 6 {
 			p.send("panics", fmt.Sprint("p", i), fmt.Sprint("order ", i))
 		}
-		rows := rowOfErrors.FindAllString(p.get(""), -1)
+		rows := closedRows(p.get(""))
 		if len(rows) != 1 {
 			t.Fatalf("there are %d rows: %s", len(rows), rows)
 		}
 		lacks(t, rows[0], "goroutine")
-		wants(t, p.question(fieldsOf(rows[0])), "Retry 5 ")
+		wants(t, p.question(fieldsOf(rows[0])), "Retry 6 ")
 	})
 }

@@ -22,24 +22,16 @@ func (h *Handler) failed(ctx context.Context, census joblist.CountsByDefinition,
 			return nil, err
 		}
 	}
-	counts := make(map[string]int)
-	for _, row := range latest {
-		counts[row.Error]++
-	}
-	codes := errortext.CodesOf(counts)
-	at := make(map[[2]string]int)
 	listed := make(map[string]int) // executions, by their error in the index
 	for _, row := range latest {
-		key := [2]string{row.Definition, codes[row.Error].Cause(row.Error)}
-		i, isKnown := at[key]
-		if !isKnown {
-			i, at[key] = len(groups), len(groups)
-			groups = append(groups, failedLike(row, codes[row.Error]))
+		job := failing{Kind: "failed", DefinitionID: row.Definition, Error: row.Error, Thing: "execution", Count: store.Count{N: 1}} // unless it is known to be a job
+		if row.IsRun {
+			job.Thing = "run"
 		}
-		groups[i].N++
+		groups = append(groups, job)
 		listed[row.Group]++
 	}
-	slices.SortStableFunc(groups, func(a, b failing) int { return b.N - a.N })
+	groups = byPattern(groups)
 	var unlisted []store.ErrorCount
 	for _, g := range indexed {
 		switch n := listed[g.Error]; {
@@ -57,10 +49,22 @@ func (h *Handler) failed(ctx context.Context, census joblist.CountsByDefinition,
 	return groups, err
 }
 
-func failedLike(row tables.Failure, codes errortext.Codes) failing {
-	group := failing{Kind: "failed", DefinitionID: row.Definition, Error: row.Error, codes: codes, Thing: "execution"} // unless it is known to be a job
-	if row.IsRun {
-		group.Thing = "run"
+// byPattern adds up the failures of each definition by the rows of their errors, the most frequent first.
+func byPattern(failures []failing) (groups []failing) {
+	texts := make([]string, len(failures))
+	for i, f := range failures {
+		texts[i] = f.Error
 	}
-	return group
+	patterns, at := errortext.Patterns(texts), make(map[[2]string]int)
+	for _, f := range failures {
+		key := [2]string{f.DefinitionID, patterns[f.Error]}
+		if _, isKnown := at[key]; !isKnown {
+			at[key] = len(groups)
+			groups = append(groups, failing{Kind: f.Kind, DefinitionID: f.DefinitionID, Error: key[1], Thing: f.Thing, texts: make(map[string]int)})
+		}
+		plus(&groups[at[key]].Count, f.Count)
+		groups[at[key]].texts[errortext.Literal(f.Error)] += f.N
+	}
+	slices.SortStableFunc(groups, func(a, b failing) int { return b.N - a.N })
+	return groups
 }

@@ -46,6 +46,9 @@ func TestOverviewHasEachFailedJobOnce(t *testing.T) {
 		p.send("trace", "t", "1")
 		p.send("trace", "t", "2")
 		p.send("trace", "u", "3")
+		for _, parcel := range []string{"4", "5", "6"} {
+			p.send("trace", "v", parcel)
+		}
 		p.send("refund", "r", "")
 
 		page := p.get("")

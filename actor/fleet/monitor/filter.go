@@ -145,7 +145,7 @@ func (r *request) query() (q selection.Executions, err error) {
 			return q, badRequest("The state cannot be used: %v.", err)
 		}
 	}
-	return q.In(q.Status).At(r.Get("step"), state).Containing(part).WithCodes(), err
+	return q.In(q.Status).At(r.Get("step"), state).Containing(part).WithPattern(), err
 }
 
 // cutoff reads an age or a date. All pages of a list count from the same moment, which "at" carries.

@@ -65,13 +65,13 @@ func TestErrorFilter(t *testing.T) {
 		f.Advance(2 * time.Second)
 		question := func(fields string) string { return v.ask(form("/", fields), http.StatusOK).Body.String() }
 		for do, thing := range map[string]string{"discard": "event", "delete": "execution"} {
-			wants(t, question("do="+do+"&error=c1:+status+402"), " 2 "+thing+"s?", "1 × c2: status 402")
+			wants(t, question("do="+do+"&error=%23:+status+402"), " 2 "+thing+"s?", "1 × c2: status 402")
 			wants(t, question("do="+do+"&error=c1:+status+402&match=exact"), " 1 "+thing+"?")
 			wants(t, question("do="+do+"&error=two%0Alines"), " 1 "+thing+"?")
 		}
 		groups := regexp.MustCompile(`(?s)<li class="parked">\s*<span class="n">(\d+).*?</li>`).FindAllStringSubmatch(v.get("?errors=all"), -1)
-		if len(groups) != 4 {
-			t.Errorf("%d groups, want 4", len(groups))
+		if len(groups) != 5 {
+			t.Errorf("%d groups, want 5", len(groups))
 		}
 		for _, g := range groups {
 			wants(t, question(fieldsOf(g[0])), "Retry "+g[1]+" event")

@@ -55,6 +55,13 @@ func (p post) listed(address string) string {
 	return strings.Join(ids, " ")
 }
 
+var textsOfRow = regexp.MustCompile(`(?s)<details>.*?</details>`)
+
+// closedRows returns the overview's rows of errors without those inside them.
+func closedRows(page string) []string {
+	return rowOfErrors.FindAllString(textsOfRow.ReplaceAllString(page, ""), -1)
+}
+
 func TestEachErrorHasItsOwnRowAndButton(t *testing.T) {
 	testkit.Slow(t)
 	post150 := `Post "https://pay.example/` + strings.Repeat("long/", 25) + `%d": `
@@ -68,19 +75,20 @@ func TestEachErrorHasItsOwnRowAndButton(t *testing.T) {
 			t.Run(name+"/"+definition, func(t *testing.T) {
 				atPost(t, func(t *testing.T, p post) {
 					p.failWithInput()
-					p.send(definition, "a", fmt.Sprintf(errs[0], 100))
-					p.send(definition, "b", fmt.Sprintf(errs[0], 101))
-					p.send(definition, "c", fmt.Sprintf(errs[1], 200))
-					rows := rowOfErrors.FindAllString(p.get("?errors=all"), -1)
+					for i, id := range strings.Fields("a b c d e f") {
+						p.send(definition, id, fmt.Sprintf(errs[0], 100+i))
+					}
+					p.send(definition, "g", fmt.Sprintf(errs[1], 200))
+					rows := closedRows(p.get("?errors=all"))
 					if len(rows) != 2 {
 						t.Fatalf("there are %d rows: %.2000s", len(rows), rows)
 					}
-					for i, want := range []string{"a b", "c"} {
+					for i, want := range []string{"a b c d e f", "g"} {
 						if got := p.listed(links(rows[i])[0]); got != want {
 							t.Errorf("row %d leads to %q, not %q", i, got, want)
 						}
 						if definition != "handles" {
-							wants(t, p.question(fieldsOf(rows[i])), fmt.Sprintf("Retry %d ", 2-i))
+							wants(t, p.question(fieldsOf(rows[i])), fmt.Sprintf("Retry %d ", len(strings.Fields(want))))
 						}
 					}
 				})
@@ -126,8 +134,8 @@ func TestOneErrorOfSeveralDefinitionsIsOneRow(t *testing.T) {
 			for _, name := range names {
 				fleet.Job(p.f.Fleet, name, func(_ context.Context, l letter) (int, error) { return 0, fleet.Permanent(errors.New(l.To)) }, opts...)
 			}
-			for i, name := range names {
-				p.send(name, name, fmt.Sprintf("dial 10.0.0.%d: refused", i))
+			for _, name := range names {
+				p.send(name, name, "dial 10.0.0.1: refused")
 				p.send(name, name+"-1", "its own trouble in "+name)
 				p.send(name, name+"-2", "its own trouble in "+name)
 			}

@@ -308,7 +308,7 @@ func TestOverview(t *testing.T) {
 		}
 		f.Send("order", "o-9", "lost", nil)
 		f.Advance(2 * time.Second)
-		wants(t, v.get(""), "<h1>3 parked, 1 failed</h1>", "bank: &lt;b&gt;connection&lt;/b&gt; 7 refused", "parcel # was lost")
+		wants(t, v.get(""), "<h1>3 parked, 1 failed</h1>", "bank: &lt;b&gt;connection&lt;/b&gt; 7 refused", "parcel 49 was lost")
 		v.post("do=pause&definition=order&sure=yes")
 		wants(t, v.get(""), "3 parked, 1 failed, 1 stuck", "is paused", ">Unpause<")
 		v.post("do=unpause&definition=order")
@@ -331,7 +331,7 @@ func TestPages(t *testing.T) {
 		for i := range 120 {
 			f.Waiting(fmt.Sprint("o-", i))
 		}
-		for _, view := range []string{"?view=executions", "?view=executions&when=idle+1h&definition=order", "?view=events&error=bank%3A+%3Cb%3Econnection%3C%2Fb%3E+8+refused"} {
+		for _, view := range []string{"?view=executions", "?view=executions&when=idle+1h&definition=order", "?view=events&error=bank%3A+%3Cb%3Econnection%3C%2Fb%3E+%23+refused"} {
 			var seen []string
 			pages := 0
 			for next := view; next != ""; pages++ {

@@ -12,7 +12,6 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/admin/joblist"
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/actor/fleet/internal/ops/oncall"
-	"github.com/quorate/quorate/actor/fleet/internal/ops/selection"
 	"github.com/quorate/quorate/actor/fleet/internal/report/words"
 	"github.com/quorate/quorate/actor/fleet/internal/tables"
 	"github.com/quorate/quorate/internal/base/errortext"
@@ -33,8 +32,6 @@ const (
 	fewErrors = 3
 	// mostErrors is how many it lists on request.
 	mostErrors = 15
-	// mostFailingSteps is how many it lists of the steps and errors of one workflow.
-	mostFailingSteps = 5
 )
 
 // overview is the first view.
@@ -43,7 +40,7 @@ type overview struct {
 	Jobs, Others  []standingRow // the definitions of jobs and workflows, and the rest
 	Totals        []tab
 	LastHour      attempts
-	Steps         []fleet.FailingStep
+	Steps         []oncall.StepRow
 	Failing       []failing
 	MoreFailing   int
 	Folded        foldedErrors
@@ -66,15 +63,15 @@ type overview struct {
 type failing struct {
 	Kind         string // parked, retrying or failed
 	DefinitionID string // empty for failed executions that are only known by their error
-	Error        string
+	Error        string // its pattern
 	Thing        string // job, run, event or execution
 	store.Count
 	HasAnyError bool // it stands for all of its definition and kind
 	Caption     errortext.Caption
 
-	codes  errortext.Codes
-	others []string // further definitions with this error
-	size   int      // N, scaled up if that is from a sample
+	texts  map[string]int // counts the errors that Error stands for
+	others []string       // further definitions with this error
+	size   int            // N, scaled up if that is from a sample
 }
 
 // stuck is something that does not move, and why.
@@ -172,7 +169,11 @@ func (h *Handler) look(ctx context.Context) (_ *overview, err error) {
 	}
 	var retrying []failing
 	for _, s := range o.Status {
-		o.Steps = append(o.Steps, s.FailingSteps.All()[:min(len(s.FailingSteps.All()), mostFailingSteps)]...)
+		steps, err := oncall.StepRows(ctx, st, &s)
+		if err != nil {
+			return nil, err
+		}
+		o.Steps = append(o.Steps, steps...)
 		if s.Retrying.N > 0 {
 			more, err := h.failing(ctx, "retrying", tables.FailedQuery{Retrying: true, DefinitionID: s.DefinitionID, Limit: lookedAt})
 			if err != nil {
@@ -181,8 +182,7 @@ func (h *Handler) look(ctx context.Context) (_ *overview, err error) {
 			retrying = append(retrying, more...)
 		}
 	}
-	slices.SortStableFunc(retrying, func(a, b failing) int { return b.N - a.N })
-	o.Failing = slices.Concat(parked, failed, retrying)
+	o.Failing = slices.Concat(byPattern(parked), failed, byPattern(retrying))
 	o.findStuck(suspended)
 	o.Cleanup = oncall.Cleanup(o.Status)
 	// By the minute, so that rows seldom change places.
@@ -247,19 +247,12 @@ func (o *overview) readLastHour(ctx context.Context, s *store.Store) error {
 	return nil
 }
 
-// failing returns the latest events that have failed, by error.
+// failing returns the latest events that have failed, by their texts.
 func (h *Handler) failing(ctx context.Context, kind string, q tables.FailedQuery) (out []failing, err error) {
+	q.ByText = true
 	groups, more, err := tables.Inbox{Store: h.fleet.Store().Sync()}.FailedEvents(ctx, q)
 	for _, g := range groups {
-		_, codes := errortext.ParseFilter(g.Filter)
-		out = append(out, failing{
-			codes:        codes,
-			Kind:         kind,
-			DefinitionID: g.DefinitionID,
-			Error:        selection.WholeError(g),
-			Thing:        "event",
-			Count:        store.Count{N: len(g.Seqs), More: more},
-		})
+		out = append(out, failing{Kind: kind, DefinitionID: g.DefinitionID, Error: g.Pattern, Thing: "event", Count: store.Count{N: len(g.Seqs), More: more}})
 	}
 	return out, err
 }

@@ -4,10 +4,9 @@ import (
 	"cmp"
 	"maps"
 	"slices"
-	"strings"
 
-	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
+	"github.com/quorate/quorate/actor/fleet/internal/ops/oncall"
 	"github.com/quorate/quorate/internal/base/errortext"
 	"github.com/quorate/quorate/store"
 )
@@ -32,7 +31,7 @@ func (o *overview) mergeErrors() {
 	places := make(map[[2]string]int)
 	for _, f := range o.Failing {
 		f.size = max(f.size, f.N)
-		key := [2]string{f.Kind, f.codes.Name(f.Error)}
+		key := [2]string{f.Kind, f.Error}
 		switch i, isKnown := places[key]; {
 		case f.HasAnyError || f.DefinitionID == "":
 			merged = append(merged, f)
@@ -49,11 +48,11 @@ func (o *overview) mergeErrors() {
 
 // captionErrors gives the rows texts that tell them apart.
 func (o *overview) captionErrors() {
-	var texts, filters []string
+	var texts []string
 	for _, f := range o.Failing {
-		texts, filters = append(texts, f.Error), append(filters, f.codes.Filter(f.Error))
+		texts = append(texts, f.Error)
 	}
-	for i, caption := range errortext.Captions(texts, filters...) {
+	for i, caption := range errortext.Captions(texts) {
 		o.Failing[i].Caption = caption
 	}
 }
@@ -61,6 +60,10 @@ func (o *overview) captionErrors() {
 func (f *failing) add(other failing) {
 	plus(&f.Count, other.Count)
 	f.size += other.size
+	f.texts = maps.Clone(f.texts) // other viewers share it
+	for text, n := range other.texts {
+		f.texts[text] += n
+	}
 	f.others = append(f.others, other.DefinitionID)
 	if f.Thing != other.Thing {
 		f.Thing = "event"
@@ -83,20 +86,28 @@ func (f failing) OnlyDefinition() string {
 	return f.DefinitionID
 }
 
-// Cause returns the value of the filter that selects the row among failed jobs.
-func (f failing) Cause() string { return f.codes.Cause(f.Error) }
+// Filter selects the row among jobs or events.
+func (f failing) Filter() string { return f.Caption.Filter(f.Error) }
 
-// EventError returns the value of the filter that selects the row among events. A single line would also select
-// the errors that go on after it, and a proxy may refuse a long address.
-func (f failing) EventError() string {
-	if f.codes != (errortext.Codes{}) || f.Caption.SharesFirstLine || errortext.Brief(f.Error) != strings.TrimSpace(f.Error) {
-		return f.codes.Name(f.Error)
+// Texts returns a row for each of its most frequent errors, if it stands for several.
+func (f failing) Texts() (rows []failing) {
+	texts := errortext.Frequent(f.texts)
+	for i, caption := range errortext.Captions(texts) {
+		row := f
+		row.Error, row.N, row.texts = texts[i], f.texts[texts[i]], nil
+		row.Caption = errortext.Caption{Text: caption.Text, SharesFirstLine: f.Caption.SharesFirstLine}
+		rows = append(rows, row)
 	}
-	return f.Error
+	return rows
 }
 
 // IsOfStrays reports whether the row's events found no execution to handle them. Retry all would leave them all out.
 func (f failing) IsOfStrays() bool { return record.ReasonIn(f.Error) == record.Stray }
+
+// With passes a row of errors to its template. isText is true for a row inside another.
+func (r *request) With(row any, isText bool) map[string]any {
+	return map[string]any{"Request": r, "Row": row, "IsText": isText}
+}
 
 // foldedErrors describes the rows behind the link to more errors.
 type foldedErrors struct {
@@ -121,7 +132,7 @@ func (f failing) urgency() urgency {
 
 // errorRow is a row in the list of errors. It has either a step or a group.
 type errorRow struct {
-	Step  *fleet.FailingStep
+	Step  *oncall.StepRow
 	Group *failing
 
 	urgency     urgency

@@ -1,9 +1,6 @@
 package errortext
 
-import (
-	"cmp"
-	"strings"
-)
+import "strings"
 
 // briefBytes is how much of an error a list shows.
 const briefBytes = 240
@@ -18,13 +15,4 @@ func Shorten(text string, limit int) string {
 		text = strings.ToValidUTF8(text[:limit/2], "") + "…" + strings.ToValidUTF8(text[len(text)-limit/2:], "")
 	}
 	return strings.ToValidUTF8(text, "\uFFFD")
-}
-
-// Cause returns a name for the [Codes.WholeKind] of an error that fits into an address or a form. It is never empty.
-func (c Codes) Cause(text string) string {
-	kind := spaced(c.Kind(text))
-	if len(kind) > briefBytes || HasSeveralLines(text) {
-		return c.Name(text)
-	}
-	return c.Filter(cmp.Or(kind, "no error text"))
 }

@@ -1,6 +1,7 @@
 package errortext
 
 import (
+	"cmp"
 	"crypto/sha256"
 	"fmt"
 	"slices"
@@ -19,9 +20,6 @@ func lines(text string) (all []string) {
 	return all
 }
 
-// HasSeveralLines reports whether [FirstLine] leaves something out.
-func HasSeveralLines(text string) bool { return strings.Contains(strings.Trim(text, Blank), "\n") }
-
 // stackAt returns the index of the line at which the stack of a panic begins, or the number of lines.
 func stackAt(lines []string) int {
 	for i, line := range lines {
@@ -38,16 +36,15 @@ func OneLine(text string) string {
 	return Shorten(strings.Join(all[:stackAt(all)], " … "), 2*briefBytes)
 }
 
-// Name returns a short filter that selects the errors with the same [Codes.WholeKind] as text, and no others. Pages show it
-// to say what was selected, so it quotes the later lines too, unless they are long, as a stack is.
-func (c Codes) Name(text string) string {
-	kind := c.WholeKind(text)
-	digest := sha256.Sum256([]byte(kind))
-	quoted := spaced(strings.ReplaceAll(kind, "\n", " … "))
+// Name returns a short filter that selects the errors of a row with that pattern, and no others. Pages show it to say what
+// was selected, so it quotes the later lines too, unless they are long, as a stack is.
+func Name(pattern string) string {
+	digest := sha256.Sum256([]byte(pattern))
+	quoted := spaced(strings.ReplaceAll(pattern, "\n", " … "))
 	if len(quoted) > briefBytes {
-		quoted = spaced(FirstLine(kind))
+		quoted = spaced(FirstLine(pattern))
 	}
-	return c.Filter(fmt.Sprintf("%s [%x]", Shorten(quoted, briefBytes), digest[:8]))
+	return fmt.Sprintf("%s [%x]", Shorten(cmp.Or(quoted, "no error text"), briefBytes), digest[:8])
 }
 
 func spaced(text string) string { return strings.Join(strings.Fields(text), " ") }
@@ -60,20 +57,26 @@ type Caption struct {
 	SharesFirstLine bool
 }
 
-// Captions returns one for each text. It takes the codes of each from a filter, if there is one at the same index.
-func Captions(texts []string, filters ...string) []Caption {
+// Filter returns a filter that [Selects] just the errors of the row with that caption and pattern.
+func (c Caption) Filter(pattern string) string {
+	if c.SharesFirstLine {
+		return Name(pattern)
+	}
+	return Filter(pattern)
+}
+
+// Captions returns one for the pattern of each row.
+func Captions(texts []string) []Caption {
 	all := make([]*captioned, len(texts))
 	byFirstLine := make(map[string][]*captioned)
 	for i, text := range texts {
-		var codes Codes
-		if i < len(filters) {
-			_, codes = ParseFilter(filters[i])
-		}
-		all[i] = &captioned{lines: lines(text), kinds: mask(text, codes.has)}
-		byFirstLine[Kind(text)] = append(byFirstLine[Kind(text)], all[i])
+		all[i] = &captioned{lines: lines(Literal(text))}
+		first := Mask(FirstLine(text))
+		byFirstLine[first] = append(byFirstLine[first], all[i])
 	}
 	for _, alike := range byFirstLine {
-		tellApart(alike, 1)
+		tellApart(alike, 1, Mask)
+		tellApart(alike, 1, func(line string) string { return line })
 		differ := slices.ContainsFunc(alike, func(c *captioned) bool { return len(c.telling) > 0 })
 		for _, c := range alike {
 			c.differs = differ
@@ -82,8 +85,12 @@ func Captions(texts []string, filters ...string) []Caption {
 	captions := make([]Caption, len(texts))
 	for i, c := range all {
 		captions[i] = Caption{Text: Brief(texts[i]), SharesFirstLine: c.differs}
-		if len(c.telling) > 0 {
-			captions[i].Text += " … " + Shorten(strings.Join(c.telling, " … "), briefBytes)
+		var telling []string
+		for _, at := range slices.Compact(slices.Sorted(slices.Values(c.telling))) {
+			telling = append(telling, c.lines[at])
+		}
+		if len(telling) > 0 {
+			captions[i].Text += " … " + Shorten(strings.Join(telling, " … "), briefBytes)
 		}
 	}
 	return captions
@@ -91,28 +98,28 @@ func Captions(texts []string, filters ...string) []Caption {
 
 type captioned struct {
 	lines   []string
-	kinds   []string // of the lines
-	telling []string // the lines in which it differs from errors that begin like it
-	differs bool     // from such an error, if only by ending earlier
+	telling []int // the indexes of the lines in which it differs from errors that begin like it
+	differs bool  // from such an error, if only by ending earlier
 }
 
-// tellApart notes the telling lines of errors that are alike before the line with the index at.
-func tellApart(alike []*captioned, at int) {
+// tellApart notes the telling lines of errors that are alike before the line with the index at. It compares the form of each line.
+func tellApart(alike []*captioned, at int, form func(line string) string) {
 	if len(alike) < 2 {
 		return
 	}
 	byLine := make(map[string][]*captioned)
 	for _, c := range alike {
 		if at < len(c.lines) {
-			byLine[c.kinds[at]] = append(byLine[c.kinds[at]], c)
+			line := form(c.lines[at])
+			byLine[line] = append(byLine[line], c)
 		}
 	}
 	for _, same := range byLine {
 		if len(same) < len(alike) {
 			for _, c := range same {
-				c.telling = append(c.telling, c.lines[at])
+				c.telling = append(c.telling, at)
 			}
 		}
-		tellApart(same, at+1)
+		tellApart(same, at+1, form)
 	}
 }

@@ -9,16 +9,16 @@ import (
 	"github.com/quorate/quorate/internal/base/errortext"
 )
 
-func TestATallyShowsARareError(t *testing.T) {
-	const rare = "order 7: smtp 5.7.1"
+func TestATallyShowsARareWording(t *testing.T) {
+	const rare = "order 7: fraud"
 	for _, c := range []struct {
 		name        string
 		text        func(i int) string
 		lines, rest int
 	}{
 		{"the same text", func(int) string { return "order 1: smtp 5.1.1" }, 2, 0},
-		{"a few ids", func(i int) string { return fmt.Sprintf("order %d: smtp 5.1.1", i%10) }, 11, 0},
-		{"too many ids to list", func(i int) string { return fmt.Sprintf("order %d: smtp 5.1.1", i%20) }, 2, 0},
+		{"a few ids", func(i int) string { return fmt.Sprintf("order %d: smtp 5.1.1", i%5) }, 6, 0},
+		{"too many ids to list", func(i int) string { return fmt.Sprintf("order %d: smtp 5.1.1", i%6) }, 2, 0},
 		{"more ids than it remembers", func(i int) string { return fmt.Sprintf("order %d: smtp 5.1.1", i) }, 2, 0},
 		{"many wordings", func(i int) string { return strings.Repeat("a", 1+i%30) }, 20, 1100},
 	} {

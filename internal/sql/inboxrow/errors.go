@@ -51,7 +51,7 @@ func leastTelling(lines []string) int {
 
 // kindOf goes by the beginning, since long lines that are alike may have been cut at different words.
 func kindOf(line string) string {
-	kind := errortext.Kind(line)
+	kind := errortext.Mask(line)
 	return kind[:min(len(kind), earlierErrorBytes/2)]
 }
 

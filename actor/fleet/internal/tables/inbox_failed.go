@@ -31,29 +31,21 @@ type FailedQuery struct {
 	DefinitionID, ExecutionID string
 	// IDPrefix selects events whose execution id has this prefix. It is applied after Limit.
 	IDPrefix string
-	// Error, if set, selects events with a similar error message. Numbers and ids are ignored, so
-	// "order 17 failed" matches "order 18 failed". A single line is compared with the first line of
-	// each error, and several lines with all of it.
-	//
-	// Status codes are not ignored: "status 402" does not match "status 500". They are the numbers
-	// from 400 to 599, and those after a word such as "status" or "code". To name others, count
-	// them at the end: in "order 17: Fehler 21 [codes 2]", only the second number must match. To match
-	// any code, pass the pattern that [store.ErrorGroup] returns, here "status #". To select events
-	// without an error message, pass a single space.
+	// Error, if set, selects the events whose error it matches: see [errortext.Selects]. A single space selects the events
+	// without an error message.
 	Error string
 	// Exact requires Error to equal the event's error, or the first line of that error.
 	Exact bool
 	// Contains selects events whose error has this text in its first line, ignoring case.
 	Contains string
-	// ByText also separates errors that differ only in numbers and ids.
+	// ByText gives each different text a group.
 	ByText bool
 	// Limit is the maximum number of events to examine, newest first. The default is 10,000.
 	Limit int
 }
 
 // FailedGroup is one result of [Inbox.FailedEvents]. It lists the inbox events that failed with the
-// same error, and whose executions have the same [store.Execution.DefinitionID]. Their errors may differ in
-// ids and amounts, but not in a code. A number also counts as a code if it has few values, which recur.
+// same error, and whose executions have the same [store.Execution.DefinitionID]: see [errortext.Patterns].
 type FailedGroup struct {
 	DefinitionID string
 	// Error is the first line of the latest error.
@@ -62,6 +54,8 @@ type FailedGroup struct {
 	Details string `json:",omitempty"`
 	// Filter is the [FailedQuery.Error] that selects the group. It is empty if the error itself does.
 	Filter string `json:",omitempty"`
+	// Pattern is what a list shows of the errors.
+	Pattern string `json:"-"`
 	// Seqs are the events' sequence numbers, the latest first, for [Inbox.Replay] and
 	// fleet.Fleet.Discard.
 	Seqs []int64
@@ -111,39 +105,35 @@ func (t Inbox) failedEvents(ctx context.Context, q FailedQuery, condition string
 	}
 	slices.SortFunc(found, func(a, b failedEvent) int { return cmp.Compare(b.seq, a.seq) })
 	more, found = len(found) > limit, found[:min(len(found), limit)]
-	counts := make(map[string]int) // by the error, which many events share
-	for _, e := range found {
-		counts[e.error]++
+	matches := make(map[string]bool) // by the error, which many events share
+	found = slices.DeleteFunc(found, func(e failedEvent) bool {
+		if _, isKnown := matches[e.error]; !isKnown {
+			matches[e.error] = q.matches(e.error)
+		}
+		return !matches[e.error] || !strings.HasPrefix(e.execution, q.IDPrefix)
+	})
+	texts := make([]string, len(found))
+	for i, e := range found {
+		texts[i] = e.error
 	}
-	codes, matches := errortext.CodesOf(counts), q.matcher()
-	kinds := make(map[string]string) // of the errors that match
-	for text := range counts {
-		if matches(text) {
-			kinds[text] = codes[text].WholeKind(text)
-		}
-	}
-	at := make(map[[3]string]int)
-	for _, e := range found {
-		kind, isWanted := kinds[e.error]
-		if !isWanted {
-			continue
-		}
-		line := errortext.FirstLine(e.error)
-		if q.Contains != "" && !errortext.Contains(line, q.Contains) || !strings.HasPrefix(e.execution, q.IDPrefix) {
-			continue
-		}
-		key := [3]string{e.definition, kind}
+	patterns := errortext.Patterns(texts)
+	for text := range patterns {
 		if q.ByText {
-			key[2] = errortext.OneLine(e.error)
+			patterns[text] = errortext.Literal(text)
 		}
+	}
+	at := make(map[[2]string]int)
+	for _, e := range found {
+		pattern := patterns[e.error]
+		key := [2]string{e.definition, pattern}
 		n, known := at[key]
 		if !known {
 			n = len(groups)
 			at[key] = n
 			_, details, _ := strings.Cut(e.error, "\n")
-			groups = append(groups, FailedGroup{DefinitionID: e.definition, Error: line, Details: details})
-			if own, isDecided := codes[e.error]; isDecided {
-				groups[n].Filter = own.Name(e.error)
+			groups = append(groups, FailedGroup{DefinitionID: e.definition, Error: errortext.FirstLine(e.error), Details: details, Pattern: pattern})
+			if pattern != errortext.Literal(e.error) {
+				groups[n].Filter = errortext.Filter(pattern)
 			}
 		}
 		groups[n].Seqs = append(groups[n].Seqs, e.seq)
@@ -166,14 +156,11 @@ type failedEvent struct {
 	execution         string // only for a query with IDPrefix
 }
 
-// matcher returns a function that reports whether q.Error selects an error. If q.Exact is set, the statement has seen to that.
-func (q FailedQuery) matcher() func(text string) bool {
-	filter, codes := errortext.ParseFilter(q.Error)
-	kind := codes.WholeKind(filter)
-	return func(text string) bool {
-		return q.Error == "" || q.Exact || kind == codes.Kind(text) || kind == codes.WholeKind(text) ||
-			q.Error == store.ErrorGroup(errortext.FirstLine(text)) || q.Error == codes.Name(text)
-	}
+// matches reports whether q selects an error. If q.Exact is set, the statement has seen to q.Error.
+func (q FailedQuery) matches(text string) bool {
+	line := errortext.FirstLine(text)
+	hasError := q.Error == "" || q.Exact || errortext.Selects(q.Error, text) || q.Error == store.ErrorGroup(line)
+	return hasError && errortext.Contains(line, q.Contains)
 }
 
 // appendFailed appends the events of a row, which holds those with the same text.

@@ -17,15 +17,13 @@ import (
 type filter struct {
 	Query
 	terms []term
-	codes errortext.Codes // of Cause
 	// cancelled has the hashes of the jobs that Undo selects, sorted.
 	cancelled []uint64
 }
 
 func newFilter(q Query) filter {
 	q.Search = strings.TrimSpace(q.Search)
-	_, codes := errortext.ParseFilter(q.Cause)
-	return filter{Query: q, terms: parseSearch(q.Search), codes: codes}
+	return filter{Query: q, terms: parseSearch(q.Search)}
 }
 
 // isSearch reports whether the filter may reject most of the rows that are read.
@@ -61,7 +59,7 @@ func (f filter) keeps(row *Row) bool {
 		return false
 	case !strings.HasPrefix(row.ID, f.Prefix), slices.ContainsFunc(f.Labels, lacks), !errortext.Contains(row.Error, f.Error):
 		return false
-	case f.Cause != "" && (row.State != jobrows.Failed || f.codes.Cause(row.failure) != f.Cause):
+	case f.Cause != "" && (!row.hasFailure() || !errortext.Matches(f.Cause, row.failure)):
 		return false
 	}
 	row.Input = f.shown(row)
@@ -84,6 +82,10 @@ func (f filter) keeps(row *Row) bool {
 		rest = rest[max(matched, 1):]
 	}
 	return true
+}
+
+func (row *Row) hasFailure() bool {
+	return row.State == jobrows.Failed || row.State == jobrows.Parked || row.State == jobrows.Retrying
 }
 
 var (

@@ -65,7 +65,7 @@ type Query struct {
 	Labels []store.Label
 	// Error selects the rows whose last error contains it, ignoring case.
 	Error string
-	// Cause selects the failed jobs and runs whose error has this [errortext.Codes.Cause].
+	// Cause selects the failed, parked and retrying rows whose error it [errortext.Matches].
 	Cause string
 	// Search holds words that must all match. A word matches a part of the id, the definition, an error or the input,
 	// ignoring case. It also matches one of its labels, as name=value or by its value alone. A number of up to five

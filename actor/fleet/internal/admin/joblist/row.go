@@ -76,7 +76,7 @@ type Row struct {
 	// IsCompensating is true for an unfinished run whose function has returned an error.
 	IsCompensating bool
 
-	// failure is the error of the execution. For a run, Error may be a step's error instead.
+	// failure is the error of the execution or the start. For a run, Error may be a step's error instead.
 	failure string
 }
 
@@ -124,6 +124,7 @@ func (row *Row) describeStart(it *tables.JobRow) {
 	row.Rank, row.Parent = it.Rank(), parent.ID
 	row.StartID = it.Start.Event.ID
 	row.Labels = it.Labels
+	row.failure, _ = inboxrow.SplitNote(it.Start.Error)
 	row.Waiters = record.WaitersIn(&it.Start.Event)
 	row.Prefix = record.PrefixIn(&it.Start.Event)
 	row.RerunOf = record.RerunIn(&it.Start.Event)

@@ -3,10 +3,12 @@ package oncall
 import (
 	"context"
 	"fmt"
+	"slices"
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
+	"github.com/quorate/quorate/actor/fleet/internal/report/standing"
 	"github.com/quorate/quorate/actor/fleet/internal/report/words"
 	"github.com/quorate/quorate/internal/sql/inboxrow"
 	"github.com/quorate/quorate/store"
@@ -15,6 +17,30 @@ import (
 // CountResting counts up to 1,000 executions that have not moved for a day. They may wait for a message that never comes.
 func CountResting(ctx context.Context, f *fleet.Fleet) (store.Count, error) {
 	return f.Count(ctx, store.ListQuery{NotMovedSince: time.Now().Add(-24 * time.Hour), Limit: 1000})
+}
+
+// StepRow is the row of a step and an error in the overview.
+type StepRow struct {
+	fleet.FailingStep
+	Texts []StepRow // the most frequent, if it stands for many
+}
+
+// StepRows returns the rows of the first failing steps of a workflow.
+func StepRows(ctx context.Context, st *store.Store, s *fleet.Status) (rows []StepRow, err error) {
+	const mostSteps, mostRuns = 5, 1000
+	steps := s.FailingSteps.All()[:min(len(s.FailingSteps.All()), mostSteps)]
+	var runs []standing.Run
+	if slices.ContainsFunc(steps, func(step fleet.FailingStep) bool { return step.Filter != "" }) {
+		runs, _, err = standing.HeldUp(ctx, st, []string{s.DefinitionID}, mostRuns)
+	}
+	for _, step := range steps {
+		row := StepRow{FailingStep: step}
+		for _, text := range standing.TextsOf(standing.Group(step), runs) {
+			row.Texts = append(row.Texts, StepRow{FailingStep: fleet.FailingStep(text)})
+		}
+		rows = append(rows, row)
+	}
+	return rows, err
 }
 
 // StateOf returns the state by which a filter finds the runs of a failing step.

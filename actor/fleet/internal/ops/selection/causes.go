@@ -9,6 +9,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/actor/fleet/internal/report/standing"
+	"github.com/quorate/quorate/internal/base/errortext"
 	"github.com/quorate/quorate/store"
 )
 
@@ -29,7 +30,7 @@ func (q Executions) nextError(ctx context.Context, f *fleet.Fleet, after string)
 	if q.Error == "" {
 		return standing.NextError(ctx, f.Store().Sync(), q.DefinitionID, after)
 	}
-	wanted := store.ErrorGroup(q.Error)
+	wanted := errortext.Mask(store.ErrorGroup(q.Error))
 	for _, prefix := range record.CausePrefixes {
 		for group := after; ; {
 			if group, err = standing.NextErrorWith(ctx, f.Store().Sync(), prefix, group); err != nil {
@@ -38,6 +39,7 @@ func (q Executions) nextError(ctx context.Context, f *fleet.Fleet, after string)
 				break
 			}
 			if slices.ContainsFunc(record.Causes(group), func(cause string) bool {
+				cause = errortext.Mask(cause) // The index keeps the parts of a UUID that have no digit.
 				return cause == wanted || len(group) > summaryError-utf8.UTFMax && strings.HasPrefix(wanted, cause)
 			}) {
 				return group, nil

@@ -6,6 +6,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"regexp"
 	"slices"
 
 	"github.com/quorate/quorate/actor/fleet"
@@ -27,7 +28,7 @@ type Executions struct {
 
 	named      []store.Status // that an operator has named
 	contains   string
-	codes      errortext.Codes // of Error
+	pattern    string // from which Error was made
 	step       string
 	state      State
 	onlyHeldUp bool // of those that are running
@@ -41,12 +42,25 @@ type Executions struct {
 	withJobs      bool // a message or a mend is for the events of an id, whether or not they belong to a job
 }
 
-// WithCodes returns q with the codes that the end of its Error may name: see [errortext.Codes.Filter].
-func (q Executions) WithCodes() Executions {
+// WithPattern returns q with an Error in which a # may stand for a word: see [errortext.Matches].
+func (q Executions) WithPattern() Executions {
 	if !q.Exact {
-		q.Error, q.codes = errortext.ParseFilter(q.Error)
+		// The store's index takes a script without spaces for one word with its digits, so it needs a digit there.
+		q.pattern, q.Error = q.Error, amidLetters.ReplaceAllString(q.Error, "${1}0${2}${3}")
 	}
 	return q
+}
+
+// amidLetters matches a # that stands for a word beside a letter outside ASCII.
+var amidLetters = regexp.MustCompile(`([^\PL\x00-\x7f])#([^#0-9A-Za-z]|$)|#([^\PL\x00-\x7f])`)
+
+// errorFilter returns the Error as the operator has given it.
+func (q Executions) errorFilter() string { return cmp.Or(q.pattern, q.Error) }
+
+// matchesError compares the first lines. The store's index compares the others.
+func (q Executions) matchesError(text string) bool {
+	filter := q.errorFilter()
+	return errortext.Equal(filter, text) || !q.Exact && errortext.Selects(errortext.FirstLine(filter), text)
 }
 
 // In narrows q to the statuses that an operator has named; nil keeps all.
@@ -108,7 +122,7 @@ func (q Executions) isSearch() bool {
 }
 
 func (q Executions) refinesError() bool {
-	return q.Error != "" && (q.Exact || q.Error != store.ErrorGroup(q.Error))
+	return q.Error != "" && (q.Exact || q.errorFilter() != store.ErrorGroup(q.Error))
 }
 
 // List is [fleet.Fleet.List] for q, whose Limit must be set. Only the last page can be empty, unless MaxRead
@@ -217,9 +231,9 @@ func (q Executions) keepsError(text string) bool {
 
 func (q Executions) isError(text string) bool {
 	if !q.refinesError() {
-		return store.ErrorGroup(errortext.FirstLine(text)) == q.Error || store.ErrorGroup(text) == q.Error
+		return store.ErrorGroup(errortext.FirstLine(text)) == q.Error || store.ErrorGroup(text) == q.Error || q.matchesError(text)
 	}
-	return errortext.Equal(q.Error, text) || !q.Exact && q.codes.Kind(text) == q.codes.Kind(q.Error)
+	return q.matchesError(text)
 }
 
 // stillSelects reports whether q selects an execution that has moved since it was listed, leaving labels aside.
@@ -305,7 +319,7 @@ func (q Executions) errorGroups(ctx context.Context, f *fleet.Fleet) ([]store.Er
 	}
 	if q.Error != "" { // they are one group
 		counts = append(counts, store.ErrorCount{})[:1]
-		counts[0].Error = q.Error
+		counts[0].Error = q.errorFilter()
 	}
 	for i := range counts {
 		group := q

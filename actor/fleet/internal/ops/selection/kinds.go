@@ -110,33 +110,34 @@ func errorsOf(list []store.Summary, more bool) (examples []example) {
 	return examples
 }
 
-// byKind adds up errors. A row is named by its group if that says as much, and otherwise by its first error.
+// byKind adds up errors by the patterns of their first lines. A row keeps the other lines of its first error, for the index.
 func byKind(examples []example) (rows []store.ErrorCount) {
-	counts := make(map[string]int)
-	for _, e := range examples {
-		counts[errortext.FirstLine(e.Error)] += e.N
+	lines := make([]string, len(examples))
+	for i, e := range examples {
+		lines[i] = errortext.FirstLine(e.Error)
 	}
-	codesByLine := errortext.CodesOf(counts)
+	patterns := errortext.Patterns(lines)
 	places := make(map[[2]string]int)
-	kindsInGroup := make(map[string]int)
-	for _, e := range examples {
-		codes := codesByLine[errortext.FirstLine(e.Error)]
-		key := [2]string{e.group, codes.Kind(e.Error)}
+	for i, e := range examples {
+		pattern := patterns[lines[i]]
+		key := [2]string{e.group, pattern}
 		if _, known := places[key]; !known {
 			places[key] = len(rows)
-			kindsInGroup[e.group]++
-			rows = append(rows, store.ErrorCount{Error: codes.Filter(e.Error)})
+			if pattern != lines[i] && !isInGroup(pattern, lines[i]) {
+				pattern = errortext.FirstLine(e.group)
+			}
+			rows = append(rows, store.ErrorCount{Error: strings.Replace(e.Error, lines[i], pattern, 1)})
 		}
 		row := &rows[places[key]]
 		row.N += e.N
 		row.More = row.More || e.More
 	}
-	for key, i := range places {
-		group, kind := key[0], key[1]
-		if kindsInGroup[group] == 1 && strings.HasPrefix(group, store.ErrorGroup(kind)) {
-			rows[i].Error = group
-		}
-	}
 	slices.SortFunc(rows, func(a, b store.ErrorCount) int { return cmp.Or(b.N-a.N, strings.Compare(a.Error, b.Error)) })
 	return rows
+}
+
+// isInGroup reports whether the store's index finds text by its pattern. It does not if a part of a UUID has no digit.
+func isInGroup(pattern, text string) bool {
+	q := Executions{ListQuery: store.ListQuery{Error: pattern}}.WithPattern()
+	return store.ErrorGroup(q.Error) == store.ErrorGroup(text)
 }

@@ -100,13 +100,7 @@ func (q Executions) ArrivedAfter(t time.Time, it *store.Summary) bool {
 // has it, which may be only its beginning.
 func (q Executions) SelectsStepError(ctx context.Context, f *fleet.Fleet, definition, id string, listed record.Position) (bool, error) {
 	matches := func(text string) bool {
-		if !errortext.Contains(text, q.contains) {
-			return false
-		}
-		if q.Error == "" || errortext.Equal(q.Error, text) {
-			return true
-		}
-		return !q.Exact && q.codes.Kind(q.Error) == q.codes.Kind(text)
+		return errortext.Contains(text, q.contains) && (q.Error == "" || q.matchesError(text))
 	}
 	if is := matches(listed.Error); is || len(record.HeldUpAt(definition, listed.Step))+len(listed.Error) <= summaryError-utf8.UTFMax {
 		return is, nil

@@ -192,7 +192,7 @@ func (q Executions) addTargets(ctx context.Context, f *fleet.Fleet, a fleet.Acti
 func (q Executions) withFailedEvents(ctx context.Context, f *fleet.Fleet) (found []store.Summary, more bool, _ error) {
 	for _, retrying := range []bool{false, true} {
 		groups, cut, err := tables.Inbox{Store: f.Store().Sync()}.StuckEvents(ctx, tables.FailedQuery{Retrying: retrying, DefinitionID: q.DefinitionID,
-			IDPrefix: q.IDPrefix, Error: q.codes.Filter(q.Error), Exact: q.Exact, Contains: q.contains, Limit: 1_000_000})
+			IDPrefix: q.IDPrefix, Error: q.errorFilter(), Exact: q.Exact, Contains: q.contains, Limit: 1_000_000})
 		more = more || cut
 		if err != nil {
 			return nil, false, err

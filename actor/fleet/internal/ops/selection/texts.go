@@ -69,9 +69,9 @@ func WholeError(g tables.FailedGroup) string {
 
 // Captions returns what a list shows of the errors of some groups.
 func Captions(groups []tables.FailedGroup) []errortext.Caption {
-	texts, filters := make([]string, len(groups)), make([]string, len(groups))
+	patterns := make([]string, len(groups))
 	for i, g := range groups {
-		texts[i], filters[i] = WholeError(g), g.Filter
+		patterns[i] = g.Pattern
 	}
-	return errortext.Captions(texts, filters...)
+	return errortext.Captions(patterns)
 }

@@ -126,16 +126,36 @@ type Group struct {
 	Filter                    string `json:",omitempty"`
 }
 
-// Groups counts runs by step and error: those that hang first, then the most frequent.
-func Groups(runs []Run) (groups []Group) {
+// Groups counts runs by step and error: those that hang first, then the most frequent. Errors share a group as
+// [errortext.Patterns] says.
+func Groups(runs []Run) []Group {
+	texts := make([]string, len(runs))
+	for i, r := range runs {
+		texts[i] = r.Error
+	}
+	patterns := errortext.Patterns(texts)
+	return groupsBy(runs, func(text string) string { return patterns[text] })
+}
+
+// TextsOf returns a group for each of the most frequent texts among the runs of g.
+func TextsOf(g Group, runs []Run) (texts []Group) {
 	counts := make(map[string]int)
+	runs = slices.DeleteFunc(slices.Clone(runs), func(r Run) bool {
+		isAtStep := r.DefinitionID == g.DefinitionID && r.Step == g.Step && (r.State == record.StepHung) == g.Hung
+		return !isAtStep || !errortext.Matches(g.Filter, r.Error)
+	})
 	for _, r := range runs {
 		counts[r.Error]++
 	}
-	codes := errortext.CodesOf(counts)
+	frequent := errortext.Frequent(counts)
+	return slices.DeleteFunc(groupsBy(runs, errortext.Literal), func(g Group) bool { return !slices.Contains(frequent, g.Error) })
+}
+
+func groupsBy(runs []Run, patternOf func(text string) string) (groups []Group) {
 	at := make(map[[4]string]int)
 	for _, r := range runs {
-		key := [4]string{r.DefinitionID, r.Step, string(r.State), codes[r.Error].Kind(r.Error)}
+		pattern := patternOf(r.Error)
+		key := [4]string{r.DefinitionID, r.Step, string(r.State), pattern}
 		i, known := at[key]
 		if !known {
 			i, at[key] = len(groups), len(groups)
@@ -148,8 +168,8 @@ func Groups(runs []Run) (groups []Group) {
 		}
 		if !known || r.Since.Before(g.Since) {
 			g.Since, g.Error, g.Example = r.Since, r.Error, r.ExecutionID
-			if own, isDecided := codes[r.Error]; isDecided {
-				g.Filter = own.Filter(r.Error)
+			if pattern != errortext.Literal(r.Error) {
+				g.Filter = pattern
 			}
 		}
 	}

@@ -17,6 +17,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/actor/fleet/internal/report/overtime"
 	"github.com/quorate/quorate/actor/fleet/internal/rules/lifecycle"
+	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/store"
 )
 
@@ -203,14 +204,20 @@ func (a Action) Narrow(q store.ListQuery) store.ListQuery {
 // error matches [store.ErrOutcomeUnknown], and the change may still be stored. A change that an outage stops halfway has
 // that error too. This applies to the other operator methods, such as [Fleet.Terminate], [Fleet.Replay] and [Fleet.Pause].
 func (f *Fleet) Do(ctx context.Context, a Action, it store.Summary) error {
+	_, err := hidden.Of(f).DoAndCount(ctx, a, it)
+	return err
+}
+
+// DoAndCount is [Fleet.Do] that returns 1 if the action has changed anything.
+func (b bridge) DoAndCount(ctx context.Context, a Action, it store.Summary) (int, error) {
 	if plan := actions[a].plan; plan != nil {
-		return f.menderOfNamed().Do(ctx, plan, it)
+		return control.Count(b.f.menderOfNamed().Do(ctx, plan, it))
 	}
-	waiting, err := f.queued.Among(ctx, []store.Summary{it})
+	waiting, err := b.f.queued.Among(ctx, []store.Summary{it})
 	if err != nil {
-		return err
+		return 0, err
 	}
-	return overtime.Change(ctx, func(ctx context.Context) error { return f.do(ctx, a, it, waiting[it.ID]) })
+	return control.Count(overtime.Change(ctx, func(ctx context.Context) error { return b.f.do(ctx, a, it, waiting[it.ID]) }))
 }
 
 // do is Do. q is nil unless the execution was listed as queued, and still is.
@@ -233,11 +240,14 @@ func (f *Fleet) do(ctx context.Context, a Action, it store.Summary, q *queued.Ex
 		if err := f.control.CheckCancellation(ctx, it.ID); err != nil {
 			return err
 		}
+		if err := f.control.CheckRepeatedCancel(ctx, it.DefinitionID, it.ID); err != nil {
+			return err
+		}
 		return overtime.Submit(ctx, func() *actor.DoneFuture { return f.Cancel(ctx, it.DefinitionID, it.ID) })
 	case ActionTerminate:
 		return f.Terminate(ctx, it.ID)
 	case ActionSuspend:
-		return f.Suspend(ctx, it.ID)
+		return f.control.Suspend(ctx, it.ID)
 	case ActionResume:
 		return f.Resume(ctx, it.ID)
 	case ActionDelete:
@@ -337,7 +347,8 @@ func (f *Fleet) doIfApplies(ctx context.Context, a Action, it store.Summary, q *
 	case a == ActionDelete:
 		return true, deleter.Delete(ctx, it, true)
 	}
-	return true, f.do(ctx, a, it, q)
+	n, err := control.Count(f.do(ctx, a, it, q))
+	return n > 0, err
 }
 
 // List returns one page of the executions that match q. It is meant for executions with handlers. To list

@@ -4,10 +4,10 @@ import (
 	"context"
 
 	"github.com/quorate/quorate/actor"
+	"github.com/quorate/quorate/actor/fleet/internal/admin/control"
 	"github.com/quorate/quorate/actor/fleet/internal/executor/invoke"
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/actor/fleet/internal/report/overtime"
-	"github.com/quorate/quorate/internal/base/names"
 	"github.com/quorate/quorate/store"
 )
 
@@ -77,7 +77,8 @@ func (f *Fleet) Terminate(ctx context.Context, id string) error {
 //
 // Suspend and Resume fail with [store.ErrConflict] for a typed record that no worker handles.
 func (f *Fleet) Suspend(ctx context.Context, id string) error {
-	return overtime.Change(ctx, func(ctx context.Context) error { return f.control.Suspend(ctx, id) })
+	_, err := control.Count(overtime.Change(ctx, func(ctx context.Context) error { return f.control.Suspend(ctx, id) }))
+	return err
 }
 
 // Resume continues a suspended execution. It also retries a parked workflow run. If one of the execution's events
@@ -120,7 +121,8 @@ func (f *Fleet) Parked(ctx context.Context, after int64, limit int) ([]store.Inb
 // cancellation requests of a run that has ended. It works in batches of 500, is safe to repeat, and
 // otherwise returns the engine's errors.
 func (f *Fleet) Replay(ctx context.Context, seqs ...int64) error {
-	return f.menderOfNamed().ReplayOrRefuse(ctx, seqs...)
+	_, err := f.menderOfNamed().ReplayOrRefuse(ctx, seqs)
+	return err
 }
 
 // Discard permanently removes the parked or waiting events with the given sequence numbers, 500 per
@@ -146,16 +148,15 @@ func (f *Fleet) Discard(ctx context.Context, seqs ...int64) error {
 // To pause a publisher, pass "publisher:" followed by its target as the definition. Pause blocks until the
 // change is stored, and returns the same errors as [actor.Store.Update].
 func (f *Fleet) Pause(ctx context.Context, definition string) error {
-	if err := names.Check("definition", definition, names.Longest); err != nil {
-		return err
-	}
-	return f.process.SetPaused(ctx, definition, true)
+	_, err := f.process.SetPaused(ctx, definition, true)
+	return err
 }
 
 // Unpause resumes a definition that [Fleet.Pause] has paused. It blocks until the change is stored, and
 // returns the same errors as Pause.
 func (f *Fleet) Unpause(ctx context.Context, definition string) error {
-	return f.process.SetPaused(ctx, definition, false)
+	_, err := f.process.SetPaused(ctx, definition, false)
+	return err
 }
 
 // Paused returns the names of the paused definitions. It returns the same errors as [actor.Store.Load].

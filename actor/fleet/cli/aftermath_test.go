@@ -119,7 +119,7 @@ func TestAnErrorFindsTheRunsThatAListShowsWithIt(t *testing.T) {
 		}
 		s.cli("list -by error -error #:_status_402", `2 +#: status 402`)
 		s.cli("list -by error -contains 503", `1 +held up.*o1: status 503`, `1 +r0: status 503`)
-		s.browse("?view=executions&error=%23:+status+503", "5 executions", "o1 order running")
+		s.browse("?view=executions&error=%23:+status+503", "5 executions", "o1 order retrying")
 		s.cli("terminate -error #:_status_402", ": 2")
 		s.has(2, store.StatusCancelled)
 	})

@@ -1,7 +1,6 @@
 package cli
 
 import (
-	"context"
 	"fmt"
 	"slices"
 	"strconv"
@@ -184,10 +183,10 @@ func replay(c *call) error {
 	return c.eachFailed("To be handled again", selection.Replaying(c.Fleet, len(c.args) > 0 || c.exec != ""))
 }
 
-func discard(c *call) error { return c.eachFailed("Removed", c.Discard) }
+func discard(c *call) error { return c.eachFailed("Removed", selection.Discarding(c.Fleet)) }
 
-// eachFailed calls do with the events that were named, or with those that the filters select.
-func (c *call) eachFailed(done string, do func(context.Context, ...int64) error) error {
+// eachFailed changes the events that were named, or those that the filters select.
+func (c *call) eachFailed(done string, change selection.Change[int64]) error {
 	var seqs []int64
 	var err error
 	switch {
@@ -220,7 +219,6 @@ func (c *call) eachFailed(done string, do func(context.Context, ...int64) error)
 	}
 	c.cutsExecutions = len(seqs) > mostNamed
 	c.beginBulkChange(c.args, ids)
-	change := selection.OnEvents(do)
 	if len(c.args) == 0 {
 		c.audit.Target += oncall.Numbers(seqs)
 		change = selection.WhileFailed(c.Fleet, c.retrying, change)

@@ -256,15 +256,11 @@ func jobRow(row *joblist.Row) []string {
 	if row.AwaitedCode != "" {
 		trouble = "waits for other code: " + row.AwaitedCode
 	}
-	state := string(row.State)
-	if phase := row.Phase(); phase != "" {
-		state += " (" + phase + ")"
-	}
 	trouble = errorLine(trouble, 60)
 	if labels := pairsOf(row.LabelValues()); row.State == jobrows.Parked && len(labels) > 0 {
 		trouble += " [" + line(strings.Join(labels, " "), 60) + "]"
 	}
-	return []string{line(row.ID, idWidth), line(row.Definition, 30), state, attempts, words.Ago(when), inputCell(new(infoOf(row))), trouble}
+	return []string{line(row.ID, idWidth), line(row.Definition, 30), row.StateName(), attempts, words.Ago(when), inputCell(new(infoOf(row))), trouble}
 }
 
 // inputCell returns the beginning of a job's input.

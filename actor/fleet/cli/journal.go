@@ -35,7 +35,7 @@ func (c *call) printJournal(j *fleet.Journal, family fanout.Summary) {
 	family.MarkSteps(rows)
 	t := newTable("  ", " #", "TIME (UTC)", "STEP", "KIND", "STATE", " TOOK", " TRIES", "░ WAIT █ WORK")
 	for _, r := range rows {
-		t.add(fmt.Sprint(r.Index), r.Began.Format("2006-01-02 15:04:05"), line(r.Title(), 30), r.Kind, r.State, r.Took, r.Tries(), stepBar(r))
+		t.add(fmt.Sprint(r.Index), r.Began.Format("2006-01-02 15:04:05"), line(r.Title(), 30), r.Kind, r.StateName(), r.Took, r.Tries(), stepBar(r))
 	}
 	t.add("", "", "", "", "", "", "", "0 "+strings.Repeat("─", max(1, barWidth-3-utf8.RuneCountInString(chart.Axis[2])))+" "+chart.Axis[2])
 	lines := t.lines()

@@ -74,7 +74,7 @@ func TestRunWithAllPowersIsShownCopiedAndRemoved(t *testing.T) {
 		eng := s.fleet.Store().Sync().Engine()
 		s.must(eng.Define(ctx, []string{"CREATE TABLE IF NOT EXISTS ledger(round INTEGER)"}))
 		shows("o", `stage 2`, `shelf.{1,3}north`, `tenant=acme`, `(?s)said 1.*said 2`, `say2 .*step +done`, `!say1 +step`, `book +exec +done`, `tell +publish +done`,
-			`tidy#undo +undo +registered`, `ship .*child +running`, `(?s)Children:? +1 running.*o/ship`, `bill .*call +running`, `o/bill`, `amend .*answer +waiting`, `timeout due`)
+			`tidy#undo +undo +registered`, `ship .*child +running`, `(?s)Children:? +1 running.*o/ship`, `bill .*call +running`, `o/bill`, `amend .*answer +receiving`, `timeout due`)
 		shows("o/ship", `parent: quorate show o\n|order o ›`, `tenant=acme`)
 
 		var order *fleet.Method[int, string]

@@ -257,18 +257,6 @@ func (it jobItem) Duration() string {
 	return timeline.Duration(it.Took)
 }
 
-// Position returns where a run stands, as in "sleeping at “reminder”", or "".
-func (it jobItem) Position() string {
-	switch at := it.Step; {
-	case at.Step == "":
-		return ""
-	case string(at.State) == string(it.State):
-		return "at “" + at.Step + "”"
-	default:
-		return string(at.State) + " at “" + at.Step + "”"
-	}
-}
-
 // member is one of an input. A value that is no object has no name.
 type member struct{ Name, Value string }
 

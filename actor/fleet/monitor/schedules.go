@@ -1,9 +1,11 @@
 package monitor
 
 import (
+	"context"
 	"net/http"
 	"slices"
 
+	"github.com/quorate/quorate/actor/fleet/internal/admin/control"
 	"github.com/quorate/quorate/actor/fleet/internal/admin/jobaction"
 	"github.com/quorate/quorate/actor/fleet/internal/admin/joblist"
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
@@ -40,7 +42,8 @@ func (r *request) periodicJob(name string) (*target, error) {
 	if err != nil {
 		return nil, err
 	}
-	return &target{What: name, Remarks: plan.Remarks(), executions: []string{record.PeriodicID(name)}, do: toOne(plan.Do)}, nil
+	do := atOnce(func(ctx context.Context) (int, error) { return control.Count(plan.Do(ctx)) })
+	return &target{What: name, Remarks: plan.Remarks(), executions: []string{record.PeriodicID(name)}, do: do}, nil
 }
 
 // unlistedTicks returns a remark for each failed tick that a retry of jobs leaves out.

@@ -5,12 +5,14 @@ import (
 	"errors"
 	"maps"
 	"slices"
+	"sync/atomic"
 	"time"
 
 	"github.com/quorate/quorate/actor"
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/actor/fleet/internal/report/overtime"
 	"github.com/quorate/quorate/internal/base/enginectx"
+	"github.com/quorate/quorate/internal/base/names"
 	"github.com/quorate/quorate/store"
 )
 
@@ -69,19 +71,32 @@ func settingIn(x *store.Execution, err error) (setting, error) {
 	return s, err
 }
 
-// SetPaused pauses or resumes a definition.
-func (p *Process) SetPaused(ctx context.Context, definition string, paused bool) error {
-	return overtime.Change(ctx, func(ctx context.Context) error { return p.setPaused(ctx, definition, paused) })
+// SetPaused pauses or resumes a definition, and returns 1 if that has changed anything.
+func (p *Process) SetPaused(ctx context.Context, definition string, paused bool) (changed int, err error) {
+	if err := names.Check("definition", definition, names.Longest); paused && err != nil {
+		return 0, err
+	}
+	err = overtime.Change(ctx, func(ctx context.Context) error {
+		hasChanged, err := p.setPaused(ctx, definition, paused)
+		if hasChanged {
+			changed = 1
+		}
+		return err
+	})
+	return changed, err
 }
 
-func (p *Process) setPaused(ctx context.Context, definition string, paused bool) error {
+func (p *Process) setPaused(ctx context.Context, definition string, paused bool) (bool, error) {
 	for {
+		var differs atomic.Bool // The function may still run after an error.
 		err := p.Update(ctx, record.SettingsID, func(c *store.Commit) error {
 			var s setting
 			if err := c.Execution.Context.Decode(&s); err != nil {
 				return err
 			}
-			if isPaused := slices.Contains(s.Paused, definition); isPaused && !paused {
+			isPaused := slices.Contains(s.Paused, definition)
+			differs.Store(isPaused != paused)
+			if isPaused && !paused {
 				s.Paused = slices.DeleteFunc(s.Paused, func(other string) bool { return other == definition })
 				s.Unpaused = s.resuming()
 				s.Unpaused[definition] = time.Now().UTC()
@@ -94,13 +109,13 @@ func (p *Process) setPaused(ctx context.Context, definition string, paused bool)
 			return c.Execution.Context.Set("paused", s.Paused)
 		})
 		if !errors.Is(err, store.ErrNotFound) {
-			return err
+			return err == nil && differs.Load(), err
 		}
 		x := store.NewExecution(record.SettingsID)
 		x.ID = record.SettingsID
 		err = overtime.Submit(ctx, func() *actor.CommitFuture { return p.Store.Save(ctx, x) })
 		if err != nil && !errors.Is(err, store.ErrConflict) {
-			return err
+			return false, err
 		}
 	}
 }

@@ -303,7 +303,8 @@ func (c *Core) fillConcurrencyRequest(p *pool, req *permit.Request) {
 		minNeed = max(minNeed, min(p.held, p.used+1))
 	}
 	currentNeed := p.used + len(p.reserved) + c.poolDemand(p)
-	req.Need = min(p.maxRunning, max(minNeed, currentNeed))
+	mostNeeded := max(p.maxRunning, p.used) // More are in use if the limit has been lowered.
+	req.Need = min(mostNeeded, max(minNeed, currentNeed))
 	// A stock lets further handlers start without a request. A secondary pool keeps none.
 	if !p.isSecondary {
 		req.Desired = 2 * req.Need

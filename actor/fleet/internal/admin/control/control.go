@@ -78,7 +78,7 @@ func (o Operator) Terminate(ctx context.Context, id string) error {
 	})
 }
 
-// Suspend stops an execution from handling events until it is resumed.
+// Suspend stops an execution from handling events until it is resumed. It may return [ErrUnchanged].
 func (o Operator) Suspend(ctx context.Context, id string) error {
 	return o.retryConflicts(ctx, func() error { return o.changeOrCreate(ctx, id, lifecycle.Suspend) })
 }
@@ -156,6 +156,9 @@ func (o Operator) change(ctx context.Context, id string, in lifecycle.Input) err
 		if why, err := o.RefuseRecord(ctx, x); why != nil || err != nil {
 			return errors.Join(why, err)
 		}
+		if in == lifecycle.Suspend && record.PhaseOf(x) == record.Suspended {
+			return ErrUnchanged
+		}
 		target := o.targetOf(x)
 		decision, err := o.decideAction(ctx, in, target)
 		if err != nil {
@@ -185,6 +188,7 @@ func (o Operator) change(ctx context.Context, id string, in lifecycle.Input) err
 	}
 	if err == nil && holdsNothing {
 		o.Log.Warn("fleet: nothing was suspended, since all work at this id has ended; what is sent to it later will run", "execution", id)
+		return ErrUnchanged
 	}
 	return err
 }

@@ -54,8 +54,11 @@ func (o Operator) ChangeQueued(ctx context.Context, q *queued.Execution, in life
 	return o.Terminate(ctx, q.First.ExecutionID)
 }
 
-// CancelQueued sends a request to cancel that spares the owner a search for the first event.
+// CancelQueued sends a request to cancel that spares the owner a search for the first event. It may return [ErrUnchanged].
 func (o Operator) CancelQueued(ctx context.Context, q *queued.Execution) error {
+	if err := o.CheckRepeatedCancel(ctx, q.First.DefinitionID, q.First.ExecutionID); err != nil {
+		return err
+	}
 	s, err := process.NewSend(q.First.DefinitionID, q.First.ExecutionID, record.CancelKind, nil)
 	if err != nil {
 		return err

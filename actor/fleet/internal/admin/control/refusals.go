@@ -48,17 +48,18 @@ func (r Refusals) errAmong(seqs []int64) error {
 }
 
 // ReplayOrRefuse is [Operator.Replay] for events that an operator has chosen. It refuses the events that no handler
-// would get, and replays the rest.
-func (o Operator) ReplayOrRefuse(ctx context.Context, seqs ...int64) error {
+// would get, and returns how many of the rest it has replayed.
+func (o Operator) ReplayOrRefuse(ctx context.Context, seqs []int64) (int, error) {
 	refused := Refusals{}
-	if _, err := o.ReplayAndReport(ctx, seqs, refused); err != nil {
-		return err
+	replayed, err := o.ReplayAndReport(ctx, seqs, refused)
+	if err != nil {
+		return 0, err
 	}
-	return refused.errAmong(seqs)
+	return len(replayed), refused.errAmong(seqs)
 }
 
-// RefusalsOfReplay returns the reasons for the parked events in seqs that a replay would refuse, or drop as obsolete.
-// It changes nothing.
+// RefusalsOfReplay returns the reasons for the parked events in seqs that a replay would refuse, drop as obsolete or
+// only park again. It changes nothing.
 func (o Operator) RefusalsOfReplay(ctx context.Context, seqs []int64) (Refusals, error) {
 	refused := Refusals{}
 	for part := range slices.Chunk(seqs, eventsPerPart) {
@@ -70,11 +71,27 @@ func (o Operator) RefusalsOfReplay(ctx context.Context, seqs []int64) (Refusals,
 		if err != nil {
 			return nil, err
 		}
+		o.refuseStrays(ctx, parked, refused)
 		for _, e := range obsolete {
 			refused[e.Seq] = refusal(fmt.Sprintf("event %d cannot be retried: it was cancelled, or its run at %q has ended; discard it", e.Seq, e.ExecutionID))
 		}
 	}
 	return refused, nil
+}
+
+// refuseStrays adds to refused the parked strays whose ids still have no execution that would handle them.
+func (o Operator) refuseStrays(ctx context.Context, parked []store.InboxEntry, refused Refusals) {
+	strays := slices.DeleteFunc(slices.Clone(parked), func(e store.InboxEntry) bool { return !lifecycle.IsParkedStray(&e) || refused.has(e) })
+	for i, load := range o.loadAll(ctx, strays) {
+		e := &strays[i]
+		x, err := load.Await(ctx)
+		hasNoReceiver := errors.Is(err, store.ErrNotFound) || err == nil && x.Status.Finished()
+		rules := o.Rules(e.DefinitionID)
+		beginsOne := rules != nil && !rules.Workflow && rules.MayCreate(e) // after a deployment
+		if hasNoReceiver && !beginsOne {
+			refused[e.Seq] = refusal(fmt.Sprintf("event %d cannot be retried: %q has no execution to handle it; begin one first, or discard the event", e.Seq, e.ExecutionID))
+		}
+	}
 }
 
 // whyTooLate returns why a parked event would reach no handler of x, or nil.

@@ -81,9 +81,11 @@ func (p *plan) countRerunnable(d control.Definition) int {
 	return min(len(filterJobs(p.Selected, isRerunnable)), recordsPerID)
 }
 
+const isEnding = "it is ending already"
+
 func (w *work) refusalOfCancellation(job joblist.Row) string {
 	if job.IsEnding && job.State != jobrows.Parked {
-		return "it is ending already"
+		return isEnding
 	}
 	return w.refusalOfUncounted(job)
 }

@@ -7,6 +7,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/quorate/quorate/actor/fleet/internal/admin/control"
 	"github.com/quorate/quorate/actor/fleet/internal/admin/joblist"
 	"github.com/quorate/quorate/actor/fleet/internal/admin/mending"
 	"github.com/quorate/quorate/actor/fleet/internal/report/overtime"
@@ -141,6 +142,8 @@ func reasonIn(err error) string {
 		return why
 	case errors.Is(err, errUndelivered):
 		return errUndelivered.Error()
+	case errors.Is(err, control.ErrUnchanged):
+		return isEnding
 	case errors.Is(err, store.ErrOutcomeUnknown):
 		return ""
 	case errors.Is(err, store.ErrConflict), errors.Is(err, store.ErrNotFound):

@@ -107,6 +107,9 @@ func Read(ctx context.Context, s *store.Store, q Query) (Page, error) {
 	}
 	r := &reader{source: from}
 	page, err := r.page(ctx, at)
+	if err == nil {
+		err = markCancelling(ctx, s, page.Rows)
+	}
 	if err != nil {
 		return Page{}, fmt.Errorf("list jobs: %w", err)
 	}

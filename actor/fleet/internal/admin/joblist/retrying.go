@@ -106,6 +106,7 @@ func (row *Row) noteFailedTurn(turns []jobrows.FailedTurn) {
 	}
 	turn := turns[i]
 	row.State, row.Error = jobrows.Retrying, turn.Error
+	row.facts.Step = record.StepRetrying
 	row.Attempts, row.AttemptsLeft = turn.Failed, turn.Left
 	row.Step = record.Position{} // the run has moved past the stored step
 }

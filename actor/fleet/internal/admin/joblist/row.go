@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"encoding/json"
+	"slices"
 	"strconv"
 	"time"
 
@@ -78,6 +79,8 @@ type Row struct {
 
 	// failure is the error of the execution or the start. For a run, Error may be a step's error instead.
 	failure string
+	// facts are those of a run.
+	facts standing.RunFacts
 }
 
 // IsEarlier reports whether row is a job that a later job has replaced at its id.
@@ -167,16 +170,28 @@ func (row Row) Digest() uint32 {
 // When returns the time that lists show.
 func (row Row) When() time.Time { return cmp.Or(row.FailedAt, row.At) }
 
-// Phase returns what lists add to the state of a run, or "". A run is cancelling while it still compensates or waits for
-// its children.
-func (row Row) Phase() string {
-	switch {
-	case row.IsRun && row.IsEnding && row.FinishedAt.IsZero():
-		return record.Cancelling
-	case row.Step.State == record.StepWaiting:
-		return record.WaitingForWorker
+// StateName returns the state as pages and commands show it.
+func (row Row) StateName() string {
+	if !row.IsRun {
+		return string(row.State)
 	}
-	return ""
+	facts := row.facts
+	if row.Step.State == record.StepWaiting {
+		facts.Step = record.StepWaiting
+	}
+	return facts.String()
+}
+
+// Position returns where a run stands, as in "sleeping at “reminder”", or "".
+func (row Row) Position() string {
+	switch at := row.Step; {
+	case at.Step == "":
+		return ""
+	case string(at.State) == string(row.State):
+		return "at “" + at.Step + "”"
+	default:
+		return string(at.State) + " at “" + at.Step + "”"
+	}
 }
 
 // NoteAttempt sets BeganAt and Process of a running job, if the note on e has them.
@@ -196,22 +211,32 @@ func (row *Row) describeRun(x *store.Execution, firstEntry string) {
 	row.IsReusable = record.IsReusable(x)
 	row.IsEnding = h.Cancelled
 	row.IsCompensating = h.Failure != nil && !x.Status.Finished()
-	switch {
-	case x.Status == store.StatusFailed:
+	row.facts = standing.FactsOfRun(x)
+	if !x.Status.Finished() {
+		row.State = row.facts.State()
+	}
+	if x.Status == store.StatusFailed {
 		row.HasFailedByChild = len(h.Reopens) > 0
 		if x.ParentID != "" || h.RetryFrom == "" && !row.HasFailedByChild {
 			row.NoRetry = "it has no step to go on from"
 		}
-	case x.Status.Finished():
-	case record.PhaseOf(x) == record.Halted:
-		row.State = jobrows.Parked
-	case x.Status == store.StatusSuspended:
-		row.State = Suspended
-	case row.Step.State == record.StepRetrying:
-		row.State = jobrows.Retrying
-	default:
-		row.State = jobrows.Running
 	}
+}
+
+// markCancelling notes the requests to cancel that the runs of a page have not handled yet.
+func markCancelling(ctx context.Context, s *store.Store, rows []Row) error {
+	var ids []string
+	for _, row := range rows {
+		if row.IsRun && row.FinishedAt.IsZero() {
+			ids = append(ids, row.ID)
+		}
+	}
+	requests, err := tables.Inbox{Store: s}.CancelsAt(ctx, ids)
+	for i, row := range rows {
+		isIts := func(e store.InboxEntry) bool { return e.ExecutionID == row.ID && lifecycle.IsCancelRequest(&e) }
+		rows[i].facts.IsCancelled = row.facts.IsCancelled || slices.ContainsFunc(requests, isIts)
+	}
+	return err
 }
 
 // StateOfRun returns the state in which a run is listed.

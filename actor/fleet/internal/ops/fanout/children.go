@@ -19,7 +19,7 @@ import (
 // list of queued executions would go through the whole backlog, so those are taken from what the parent has noted.
 
 func newRow(it store.Summary, depth int) Row {
-	r := Row{Summary: it, Depth: depth, Standing: selection.Standing{Status: it.Status, At: record.PositionOf(&it)}}
+	r := Row{Summary: it, Depth: depth, Standing: selection.Listed(&it)}
 	r.Error = cmp.Or(r.Standing.At.Error, it.Error)
 	if record.IsHalted(&it) {
 		r.Standing.Phase = record.Halted.String()

@@ -106,7 +106,12 @@ func (r Row) Displayed() store.Status {
 }
 
 // State returns what the child is called.
-func (r Row) State() string { return cmp.Or(r.Trouble(), r.Standing.String()) }
+func (r Row) State() string {
+	if r.Standing.Run.Status != "" {
+		return r.Standing.String()
+	}
+	return cmp.Or(r.Trouble(), r.Standing.String())
+}
 
 // MarkSteps gives the parent's steps the states of their children. Its journal knows only that those have not ended.
 func (s Summary) MarkSteps(steps []runview.Row) {
@@ -188,7 +193,7 @@ func markCancelling(ctx context.Context, f *fleet.Fleet, rows []Row) error {
 	}
 	standings, err := selection.Standings(ctx, f, list)
 	for i, row := range rows {
-		if s := standings[row.ID]; s.Phase == record.Cancelling {
+		if s := standings[row.ID]; s.Phase == record.Cancelling || s.Run.IsCancelled {
 			rows[i].Standing = s
 		}
 	}

@@ -9,6 +9,8 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/actor/fleet/internal/format/runlog"
+	"github.com/quorate/quorate/actor/fleet/internal/report/standing"
 	"github.com/quorate/quorate/actor/fleet/internal/report/timeline"
 	"github.com/quorate/quorate/actor/fleet/internal/report/words"
 	"github.com/quorate/quorate/internal/base/errortext"
@@ -65,6 +67,9 @@ func New(j *fleet.Journal) (c Chart) {
 
 // Title is its name; the input has none of its own.
 func (r Row) Title() string { return cmp.Or(r.Name, r.Kind) }
+
+// StateName returns its state as pages and commands show it.
+func (r Row) StateName() string { return standing.StateOfStep(runlog.Kind(r.Kind), r.State) }
 
 // IsWork reports whether the chart shows it as work: that of the run itself, or of a child.
 func (r Row) IsWork() bool { return !r.IsWait() || r.Kind == "child" }

@@ -69,22 +69,32 @@ func (q Executions) Acting(f *fleet.Fleet, a fleet.Action) Change[store.Summary]
 
 // Replaying returns [fleet.Fleet.Replay] for events that an operator has named, by their numbers or their execution's id.
 // For those that filters have selected, it returns a replay that accepts no refused value.
-func Replaying(f *fleet.Fleet, areNamed bool) func(context.Context, ...int64) error {
+func Replaying(f *fleet.Fleet, areNamed bool) Change[int64] {
 	operator := hidden.Of(f).Operator()
 	operator.AcceptsValues = areNamed
-	return operator.ReplayOrRefuse
+	return inTransactions(operator.ReplayOrRefuse)
 }
 
-// OnEvents calls a method such as [fleet.Fleet.Replay].
-func OnEvents(do func(context.Context, ...int64) error) Change[int64] {
-	return func(ctx context.Context, seqs []int64) (n int, _ error) {
-		for part := range slices.Chunk(seqs, 500) { // each is a transaction
-			if err := do(ctx, part...); err != nil {
-				return n, err
-			}
-			n += len(part)
+// Discarding returns [fleet.Fleet.Discard].
+func Discarding(f *fleet.Fleet) Change[int64] {
+	return inTransactions(func(ctx context.Context, seqs []int64) (int, error) {
+		if err := f.Discard(ctx, seqs...); err != nil {
+			return 0, err
 		}
-		return n, nil
+		return len(seqs), nil
+	})
+}
+
+func inTransactions(change Change[int64]) Change[int64] {
+	return func(ctx context.Context, seqs []int64) (total int, _ error) {
+		for part := range slices.Chunk(seqs, 500) {
+			n, err := change(ctx, part)
+			total += n
+			if err != nil {
+				return total, err
+			}
+		}
+		return total, nil
 	}
 }
 

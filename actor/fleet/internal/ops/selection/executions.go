@@ -46,7 +46,10 @@ type Executions struct {
 func (q Executions) WithPattern() Executions {
 	if !q.Exact {
 		// The store's index takes a script without spaces for one word with its digits, so it needs a digit there.
-		q.pattern, q.Error = q.Error, amidLetters.ReplaceAllString(q.Error, "${1}0${2}${3}")
+		q.pattern = q.Error
+		for amidLetters.MatchString(q.Error) { // Two matches may share a letter.
+			q.Error = amidLetters.ReplaceAllString(q.Error, "${1}0${2}${3}")
+		}
 	}
 	return q
 }

@@ -11,6 +11,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/format/runlog"
 	"github.com/quorate/quorate/actor/fleet/internal/report/standing"
 	"github.com/quorate/quorate/actor/fleet/internal/report/words"
+	"github.com/quorate/quorate/actor/fleet/internal/rules/lifecycle"
 	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/internal/sql/inboxrow"
 	"github.com/quorate/quorate/internal/sql/jobrows"
@@ -28,12 +29,16 @@ type Standing struct {
 	At record.Position
 	// AwaitsCode is true if its next event waits for a type that fits a stored value.
 	AwaitsCode bool
+	// Run is what is stored of a workflow run that has begun. It is zero for anything else.
+	Run standing.RunFacts
 }
 
 // String returns the status, as in "running" or "suspended (halted)", or else the state of a job.
 func (s Standing) String() string {
 	name := strings.ToLower(string(s.Status))
-	if name == "" {
+	if s.Run.Status != "" && !s.AwaitsCode {
+		return s.factsOfRun().String()
+	} else if name == "" {
 		return "unreadable"
 	} else if s.Phase == record.Record {
 		return s.Phase
@@ -41,14 +46,31 @@ func (s Standing) String() string {
 		return record.Record + " (" + s.Phase + ")"
 	} else if s.AwaitsCode {
 		return name + " (waits for other code)"
-	} else if s.Phase == "" && s.At.State == record.StepWaiting {
-		return name + " (" + record.WaitingForWorker + ")"
 	} else if s.Phase == "" || s.Phase == name {
 		return name
 	} else if s.Status == fleet.StatusQueued && jobrows.State(s.Phase).IsOpen() {
 		return s.Phase // The status says no more than that the job has not ended.
 	}
 	return name + " (" + s.Phase + ")"
+}
+
+// factsOfRun adds to Run what the run's events and workers tell.
+func (s Standing) factsOfRun() standing.RunFacts {
+	facts := s.Run
+	facts.IsCancelled = facts.IsCancelled || s.Phase == record.Cancelling
+	if s.At.State == record.StepWaiting {
+		facts.Step = record.StepWaiting
+	}
+	return facts
+}
+
+// Listed returns what the summary of an execution tells. [Standings] reads more.
+func Listed(it *store.Summary) Standing {
+	s := Standing{Status: it.Status, At: record.PositionOf(it)}
+	if s.At.State != "" {
+		s.Run = standing.RunFacts{Status: it.Status, IsHalted: record.IsHalted(it), Step: s.At.State}
+	}
+	return s
 }
 
 // IsRecord reports whether it is displayed as a record.
@@ -119,6 +141,12 @@ func StandingOf(in *fleet.Inspection) (s Standing) {
 		return Standing{Status: in.Execution.Status}
 	}
 	s.Status = statusOf(in)
+	if x := in.Execution; x != nil && record.IsRun(x) && s.Status == x.Status {
+		s.Run = standing.FactsOfRun(x)
+		if slices.ContainsFunc(in.Waiting, isFailedTurn) {
+			s.Run.Step = record.StepRetrying
+		}
+	}
 	isShownAsRecord := s.Status == store.StatusPending && Standing{Phase: in.Phase}.IsRecord()
 	if isShownAsRecord || in.Phase == record.Cancelling || in.Phase == record.Halted.String() {
 		s.Phase = in.Phase
@@ -130,6 +158,10 @@ func StandingOf(in *fleet.Inspection) (s Standing) {
 		s.At.State = record.StepWaiting
 	}
 	return s
+}
+
+func isFailedTurn(e store.InboxEntry) bool {
+	return lifecycle.StateOfJob(nil, &e, time.Now()) == jobrows.Retrying
 }
 
 func waitsForWorker(e fleet.JournalEntry) bool {
@@ -164,7 +196,7 @@ func Standings(ctx context.Context, f *fleet.Fleet, list []store.Summary) (map[s
 	for some := range slices.Chunk(list, 500) {
 		open, sent := []string{}, make(map[string]time.Time)
 		for _, it := range some {
-			s := Standing{Status: it.Status, At: record.PositionOf(&it)}
+			s := Listed(&it)
 			if err := served.CorrectStep(ctx, it.DefinitionID, &s.At); err != nil {
 				return nil, err
 			}
@@ -187,7 +219,10 @@ func Standings(ctx context.Context, f *fleet.Fleet, list []store.Summary) (map[s
 			return nil, err
 		}
 		for id := range cancelled {
-			all[id] = Standing{Status: all[id].Status, Phase: record.Cancelling, At: all[id].At}
+			all[id] = all[id].cancelling()
+		}
+		if err := noteHaltedRuns(ctx, f, some, all); err != nil {
+			return nil, err
 		}
 		for requests := (store.InboxQuery{Executions: open, Delayed: true, Until: inboxrow.DelegatedAt, Limit: 100}); ; {
 			urgent, err := f.Store().Sync().Inbox(ctx, requests)
@@ -201,7 +236,7 @@ func Standings(ctx context.Context, f *fleet.Fleet, list []store.Summary) (map[s
 					all[e.ExecutionID] = s
 				}
 				if e.Event.Kind == record.CancelKind && !e.Event.CreatedTime.Before(sent[e.ExecutionID]) { // it does not cover what was sent after it
-					all[e.ExecutionID] = Standing{Status: all[e.ExecutionID].Status, Phase: record.Cancelling, At: all[e.ExecutionID].At}
+					all[e.ExecutionID] = all[e.ExecutionID].cancelling()
 				}
 			}
 			if len(urgent) < requests.Limit {
@@ -222,6 +257,21 @@ func Standings(ctx context.Context, f *fleet.Fleet, list []store.Summary) (map[s
 	return all, nil
 }
 
+func (s Standing) cancelling() Standing {
+	return Standing{Status: s.Status, Phase: record.Cancelling, At: s.At, Run: s.Run}
+}
+
+// noteHaltedRuns loads the suspended executions of a list, since their summaries do not tell whether they are cancelled runs.
+func noteHaltedRuns(ctx context.Context, f *fleet.Fleet, list []store.Summary, all map[string]Standing) error {
+	suspended := slices.DeleteFunc(slices.Clone(list), func(it store.Summary) bool { return it.Status != store.StatusSuspended })
+	return visitLoaded(ctx, f, suspended, func(x *store.Execution) {
+		if s := all[x.ID]; record.IsRun(x) {
+			s.Run = standing.FactsOfRun(x)
+			all[x.ID] = s
+		}
+	})
+}
+
 // noteFailedTurns lets the runs of a list stand as retrying whose turn has failed, as when their own SQL was refused.
 func noteFailedTurns(ctx context.Context, f *fleet.Fleet, list []store.Summary, all map[string]Standing) error {
 	if !hidden.Of(f.Store().Sync()).Searches().Jobs {
@@ -237,6 +287,7 @@ func noteFailedTurns(ctx context.Context, f *fleet.Fleet, list []store.Summary, 
 	for _, turn := range turns {
 		s := all[turn.ID]
 		s.Phase, s.At.Error = string(jobrows.Retrying), turn.Error
+		s.Run = standing.RunFacts{Status: store.StatusRunning, Step: record.StepRetrying}
 		all[turn.ID] = s
 	}
 	return err

@@ -1,0 +1,61 @@
+package control
+
+import (
+	"context"
+	"errors"
+
+	"github.com/quorate/quorate/actor/fleet/internal/format/record"
+	"github.com/quorate/quorate/actor/fleet/internal/format/runlog"
+	"github.com/quorate/quorate/actor/fleet/internal/rules/lifecycle"
+	"github.com/quorate/quorate/store"
+)
+
+// ErrUnchanged reports that an action has written nothing, because it had been done before. It is no failure, but an
+// operator's result and the audit log must not count it.
+var ErrUnchanged = errors.New("nothing had to be changed")
+
+// Count returns how many things an action on one of them has changed, and its failure.
+func Count(err error) (changed int, failure error) {
+	switch {
+	case err == nil:
+		return 1, nil
+	case errors.Is(err, ErrUnchanged):
+		return 0, nil
+	}
+	return 0, err
+}
+
+// CheckRepeatedCancel returns [ErrUnchanged] if an earlier request to cancel covers all work at an id.
+func (o Operator) CheckRepeatedCancel(ctx context.Context, definition, id string) error {
+	events := o.EventsOf(definition, id)
+	request, err := events.FindLasting(ctx, func(e *store.InboxEntry) bool {
+		return lifecycle.IsCancelRequest(e) && !record.HasCancellingParent(&e.Event) // A parent's request covers only its child.
+	})
+	if err != nil {
+		return err
+	}
+	if request == nil {
+		return o.checkCancelledRun(ctx, definition, id)
+	}
+	later, err := events.Find(ctx, func(e *store.InboxEntry) bool { return e.Seq > request.Seq && !record.IsOwn(e) })
+	if later == nil && err == nil {
+		return ErrUnchanged
+	}
+	return err
+}
+
+// checkCancelledRun is CheckRepeatedCancel for a run that has handled its request, and still compensates.
+func (o Operator) checkCancelledRun(ctx context.Context, definition, id string) error {
+	x, _ := o.Store.Load(ctx, id).Await(ctx) // In doubt, the request is sent.
+	if x == nil || !isLiveRun(x) || x.ParentID != "" { // The same action may just have cancelled a child through its parent.
+		return nil
+	}
+	if h, _, _ := runlog.HeaderOf(x); !h.Cancelled {
+		return nil
+	}
+	next, err := o.EventsOf(definition, id).Find(ctx, func(e *store.InboxEntry) bool { return e.Event.Kind == record.StartKind && lifecycle.IsOpenJob(x, e) })
+	if next == nil && err == nil {
+		return ErrUnchanged
+	}
+	return err
+}

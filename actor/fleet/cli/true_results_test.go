@@ -48,7 +48,7 @@ func TestASecondCancellationOfJobsCountsNoChange(t *testing.T) {
 	})
 }
 
-func TestAStrayIsRetriedOnlyOnceItCanBeDelivered(t *testing.T) {
+func TestAnEventWithoutAnExecutionIsNotRetried(t *testing.T) {
 	inShop(t, func(s *shop) {
 		s.deploy(s.checkout())
 		_, err := s.fleet.Send(s.Context(), "order", "gift/0", "approval", map[string]string{"$value": "yes"}).Await(s.Context())
@@ -60,7 +60,6 @@ func TestAStrayIsRetriedOnlyOnceItCanBeDelivered(t *testing.T) {
 		s.cli("replay "+seq, "has no execution to handle it", "!To be handled again")
 		s.browse("do=replay&seq="+seq, "has no execution to handle it", "!To be retried")
 		s.start("order", "gift/", 1)
-		s.browse("do=replay&seq="+seq, "To be retried")
 		time.Sleep(5 * time.Second)
 		s.cli("jobs", "gift/0 +order +done")
 	})

@@ -66,10 +66,11 @@ func TestBrowserOffersNothingToEndAtAnIDWithoutWork(t *testing.T) {
 	o.desk.await("?view=events", "p/1")
 	o.open(o.site + "?id=p/1")
 	o.picture("no-work")
-	o.wantsButtons("Retry", "Discard")
+	o.wantsButtons("Discard")
 
 	o.desk.send("purchase", "p/1", "placed", nil)
 	o.desk.await("?id=p/1", `id="state"`)
+	o.open(o.site + "?id=p/1")
 	o.click("Retry")
 	o.desk.await("?view=events", "There is no such event")
 }

@@ -227,8 +227,8 @@ func TestBrowserFindsPastedTextAndShowsWhatWaits(t *testing.T) {
 	if _, err := f.Send(t.Context(), "reminder", "acme/1", fleet.Start, letter{To: "smtp read timed out again", Order: 2128}, later).Await(t.Context()); err != nil {
 		t.Fatal(err)
 	}
-	b.open(address + "?view=list&status=scheduled&label=a%3Db")
-	sees("ignored", "ignore “label” and “status”", "order: 2128")
+	b.open(address + "?view=list&status=scheduled&error=a")
+	sees("ignored", "ignore “error” and “status”", "order: 2128")
 	for i, typed := range [][2]string{{"search", "order: 2128"}, {"search", `"read timed out"`}, {"q", "order: 2128"}, {"prefix", "acme/ "}} {
 		b.open(address + "?view=list")
 		b.submit(typed[0], typed[1])

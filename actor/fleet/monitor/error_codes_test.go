@@ -136,7 +136,7 @@ func TestBrowserRetriesOneTextOfARow(t *testing.T) {
 	o.open(o.site)
 	o.shows("order # not found")
 	lacks(t, o.text(), "order 517")
-	o.click("Most frequent texts")
+	o.js(`document.querySelector(".failing summary").click()`)
 	o.picture("texts")
 	o.shows("order 517 not found")
 	o.click("Retry")

@@ -81,7 +81,10 @@ func (o Operator) RefusalsOfReplay(ctx context.Context, seqs []int64) (Refusals,
 
 // refuseStrays adds to refused the parked strays whose ids still have no execution that would handle them.
 func (o Operator) refuseStrays(ctx context.Context, parked []store.InboxEntry, refused Refusals) {
-	strays := slices.DeleteFunc(slices.Clone(parked), func(e store.InboxEntry) bool { return !lifecycle.IsParkedStray(&e) || refused.has(e) })
+	strays := slices.DeleteFunc(slices.Clone(parked), func(e store.InboxEntry) bool {
+		cameBeforeRun := record.ReasonIn(e.Error) == record.NotStarted
+		return refused.has(e) || !lifecycle.IsParkedStray(&e) && !cameBeforeRun
+	})
 	for i, load := range o.loadAll(ctx, strays) {
 		e := &strays[i]
 		x, err := load.Await(ctx)

@@ -46,7 +46,7 @@ func (o Operator) CheckRepeatedCancel(ctx context.Context, definition, id string
 
 // checkCancelledRun is CheckRepeatedCancel for a run that has handled its request, and still compensates.
 func (o Operator) checkCancelledRun(ctx context.Context, definition, id string) error {
-	x, _ := o.Store.Load(ctx, id).Await(ctx) // In doubt, the request is sent.
+	x, _ := o.Store.Load(ctx, id).Await(ctx)           // In doubt, the request is sent.
 	if x == nil || !isLiveRun(x) || x.ParentID != "" { // The same action may just have cancelled a child through its parent.
 		return nil
 	}

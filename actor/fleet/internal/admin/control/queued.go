@@ -56,8 +56,10 @@ func (o Operator) ChangeQueued(ctx context.Context, q *queued.Execution, in life
 
 // CancelQueued sends a request to cancel that spares the owner a search for the first event. It may return [ErrUnchanged].
 func (o Operator) CancelQueued(ctx context.Context, q *queued.Execution) error {
-	if err := o.CheckRepeatedCancel(ctx, q.First.DefinitionID, q.First.ExecutionID); err != nil {
-		return err
+	if !record.StartsChild(q.First) { // The same action may just have asked a child through its parent.
+		if err := o.CheckRepeatedCancel(ctx, q.First.DefinitionID, q.First.ExecutionID); err != nil {
+			return err
+		}
 	}
 	s, err := process.NewSend(q.First.DefinitionID, q.First.ExecutionID, record.CancelKind, nil)
 	if err != nil {

@@ -27,6 +27,10 @@ func Count(err error) (changed int, failure error) {
 
 // CheckRepeatedCancel returns [ErrUnchanged] if an earlier request to cancel covers all work at an id.
 func (o Operator) CheckRepeatedCancel(ctx context.Context, definition, id string) error {
+	x, _ := o.Store.Load(ctx, id).Await(ctx) // In doubt, the request is sent.
+	if x != nil && x.ParentID != "" {
+		return nil // The same action may just have asked a child through its parent.
+	}
 	events := o.EventsOf(definition, id)
 	request, err := events.FindLasting(ctx, func(e *store.InboxEntry) bool {
 		return lifecycle.IsCancelRequest(e) && !record.HasCancellingParent(&e.Event) // A parent's request covers only its child.
@@ -35,7 +39,7 @@ func (o Operator) CheckRepeatedCancel(ctx context.Context, definition, id string
 		return err
 	}
 	if request == nil {
-		return o.checkCancelledRun(ctx, definition, id)
+		return o.checkCancelledRun(ctx, x)
 	}
 	later, err := events.Find(ctx, func(e *store.InboxEntry) bool { return e.Seq > request.Seq && !record.IsOwn(e) })
 	if later == nil && err == nil {
@@ -44,16 +48,15 @@ func (o Operator) CheckRepeatedCancel(ctx context.Context, definition, id string
 	return err
 }
 
-// checkCancelledRun is CheckRepeatedCancel for a run that has handled its request, and still compensates.
-func (o Operator) checkCancelledRun(ctx context.Context, definition, id string) error {
-	x, _ := o.Store.Load(ctx, id).Await(ctx)           // In doubt, the request is sent.
-	if x == nil || !isLiveRun(x) || x.ParentID != "" { // The same action may just have cancelled a child through its parent.
+// checkCancelledRun is CheckRepeatedCancel for a run that has handled its request, and still compensates. x may be nil.
+func (o Operator) checkCancelledRun(ctx context.Context, x *store.Execution) error {
+	if x == nil || !isLiveRun(x) {
 		return nil
 	}
 	if h, _, _ := runlog.HeaderOf(x); !h.Cancelled {
 		return nil
 	}
-	next, err := o.EventsOf(definition, id).Find(ctx, func(e *store.InboxEntry) bool { return e.Event.Kind == record.StartKind && lifecycle.IsOpenJob(x, e) })
+	next, err := o.EventsOf(x.DefinitionID, x.ID).Find(ctx, func(e *store.InboxEntry) bool { return e.Event.Kind == record.StartKind && lifecycle.IsOpenJob(x, e) })
 	if next == nil && err == nil {
 		return ErrUnchanged
 	}

@@ -265,7 +265,8 @@ func (s Standing) cancelling() Standing {
 func noteHaltedRuns(ctx context.Context, f *fleet.Fleet, list []store.Summary, all map[string]Standing) error {
 	suspended := slices.DeleteFunc(slices.Clone(list), func(it store.Summary) bool { return it.Status != store.StatusSuspended })
 	return visitLoaded(ctx, f, suspended, func(x *store.Execution) {
-		if s := all[x.ID]; record.IsRun(x) {
+		if record.IsRun(x) {
+			s := all[x.ID]
 			s.Run = standing.FactsOfRun(x)
 			all[x.ID] = s
 		}

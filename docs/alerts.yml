@@ -20,6 +20,24 @@ groups:
         labels: {severity: page}
         annotations:
           summary: Nobody reports how the fleet stands, or its database does not answer.
+      - alert: QuorateOutboxLate
+        expr: max by (quorate_queue) (quorate_store_queue_late_seconds{quorate_table="outbox"}) > 300
+        for: 2m
+        labels: {severity: page}
+        annotations:
+          summary: A message to "{{ $labels.quorate_queue }}" has waited for {{ $value | humanizeDuration }}. quorate status says why.
+      - alert: QuorateTimersLate
+        expr: max by (quorate_definition, quorate_queue) (quorate_store_queue_late_seconds{quorate_table="timers"}) > 300
+        for: 2m
+        labels: {severity: page}
+        annotations:
+          summary: A timer "{{ $labels.quorate_queue }}" of {{ $labels.quorate_definition }} is overdue by {{ $value | humanizeDuration }}. quorate status says why.
+      - alert: QuorateExpiredKept
+        expr: max(quorate_store_queue_late_seconds{quorate_table="expired"}) > 3600
+        for: 10m
+        labels: {severity: ticket}
+        annotations:
+          summary: A record that expired {{ $value | humanizeDuration }} ago has not been deleted.
       - alert: QuorateParked
         expr: max by (quorate_definition) (quorate_events{quorate_state="parked"}) > 0
         for: 10m

@@ -23,17 +23,61 @@ type StoreQueues struct {
 	// OverdueSince is when the oldest overdue timer fell due, and OverdueExecution is the id of its execution.
 	OverdueSince     time.Time `json:",omitzero"`
 	OverdueExecution string    `json:",omitempty"`
+	// ByName has the queues in which rows wait.
+	ByName *StoreQueueList `json:",omitempty"`
 	// Error explains why the tables could not be read, such as a missing privilege. If it is set, the other fields are
 	// unknown.
 	Error string `json:",omitempty"`
 }
 
 // Late returns for how long the oldest overdue timer has been due.
-func (q StoreQueues) Late() time.Duration {
-	if q.OverdueSince.IsZero() {
+func (q StoreQueues) Late() time.Duration { return timeSince(q.OverdueSince) }
+
+// timeSince returns 0 for a time that is zero or in the future.
+func timeSince(t time.Time) time.Duration {
+	if t.IsZero() {
 		return 0
 	}
-	return max(0, time.Since(q.OverdueSince))
+	return max(0, time.Since(t))
+}
+
+// StoreQueue is the waiting messages of one target, the overdue timers of one definition and name, or the records that
+// expired over three minutes ago and are still stored. Messages and timers are counted among the oldest and the newest
+// 1,000 rows of their table, which yields up to 20 queues each.
+type StoreQueue struct {
+	// Table is "outbox", "timers" or "expired".
+	Table string
+	// DefinitionID is that of the timers' records. Name is the timers' name, or the messages' target.
+	DefinitionID, Name string
+	Waiting            store.Count
+	// Since is when the oldest timer fell due, the oldest record expired, or the oldest message's event was created.
+	// Execution is the id of that record. Either may be unknown.
+	Since     time.Time `json:",omitzero"`
+	Execution string    `json:",omitempty"`
+	// IsRunning is set if [actor.Store.Relay] or [actor.Records.RunTimers] has reported on the queue. They report once a
+	// minute while they fail or stay busy.
+	IsRunning bool
+	// FailedAt is when they last reported a failure. That is an Error, or else the function of Relay has hung.
+	FailedAt time.Time `json:",omitzero"`
+	Error    string    `json:",omitempty"`
+	IsHung   bool      `json:",omitempty"`
+}
+
+// Late returns for how long the oldest row has waited, or 0 if that is unknown.
+func (q StoreQueue) Late() time.Duration { return timeSince(q.Since) }
+
+// IsFailing reports whether a process has recently failed to handle a row.
+func (q StoreQueue) IsFailing() bool { return !q.FailedAt.IsZero() }
+
+// StoreQueueList is ordered by table and name. [StoreQueues] holds a pointer to it, and so stays comparable.
+type StoreQueueList []StoreQueue
+
+// All returns the queues, or nil if l is nil.
+func (l *StoreQueueList) All() StoreQueueList {
+	if l == nil {
+		return nil
+	}
+	return *l
 }
 
 // StoreTimer is a timer from [store.Commit.Timers], as listed in [Inspection.Timers].
@@ -65,13 +109,32 @@ func (f *Fleet) lookAtStoreQueues(ctx context.Context) (StoreQueues, error) {
 	if err != nil {
 		return StoreQueues{}, fmt.Errorf("count the store's timers, outbox entries and spawns: %w", err)
 	}
-	return StoreQueues{
+	all := StoreQueues{
 		OverdueTimers:    counts.OverdueTimers,
 		Outbox:           counts.Outbox,
 		Spawns:           counts.Spawns,
 		OverdueSince:     counts.Oldest.FireAt,
 		OverdueExecution: counts.Oldest.ExecutionID,
-	}, nil
+	}
+	for _, q := range counts.ByName {
+		all.ByName = new(append(all.ByName.All(), storeQueueOf(q)))
+	}
+	return all, nil
+}
+
+func storeQueueOf(q tables.Queue) StoreQueue {
+	return StoreQueue{
+		Table:        q.Table,
+		DefinitionID: q.Definition,
+		Name:         q.Name,
+		Waiting:      q.Waiting,
+		Since:        q.Since,
+		Execution:    q.Execution,
+		IsRunning:    q.IsRunning,
+		FailedAt:     q.Failure.At,
+		Error:        q.Failure.Error,
+		IsHung:       q.Failure.IsHung,
+	}
 }
 
 // inspectTimers fills in the timers of a stored execution. If they cannot be read, it returns a sentence that says so.

@@ -42,6 +42,13 @@
 //	quorate.store.waiting {row} overdue timers and unacknowledged entries, by quorate.table: timers, outbox, spawns
 //	quorate.store.late    s     for how long the oldest of those timers has been overdue
 //
+// These have the attributes quorate.table (outbox, timers or expired), quorate.definition and quorate.queue, which is a
+// target or the name of a timer. They are reported only while rows wait.
+//
+//	quorate.store.queue.waiting {row} messages, overdue timers, or expired records that the sweep has not reached
+//	quorate.store.queue.late    s     for how long the oldest of them has waited
+//	quorate.store.queue.failing       1 if Relay or RunTimers fails or hangs on them
+//
 // Counting stops at a thousand, so 1000 stands for more too.
 //
 // # What this process does

@@ -96,6 +96,7 @@ func (s *status) create(m metric.Meter, siblings func() []*Observer) error {
 	storeWaiting := gauge("quorate.store.waiting", "{row}", "Overdue timers, outbox entries and spawns that wait for the application. 1000 stands for more too.")
 	storeLate, err := m.Float64ObservableGauge("quorate.store.late", metric.WithUnit("s"), metric.WithDescription("For how long the oldest of the store's own timers has been overdue."))
 	errs = append(errs, err)
+	errs = append(errs, s.createQueueGauges(m, siblings))
 	_, err = m.RegisterCallback(func(_ context.Context, o metric.Observer) error {
 		all := s.current()
 		if waiting, late, isKnown := storeQueues(siblings()); isKnown && len(all) > 0 {

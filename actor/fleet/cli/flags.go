@@ -81,7 +81,7 @@ func (f *flags) set() *flag.FlagSet {
 	s.Func("group", "only for this `GROUP` of the limit", textFilter(&f.group))
 	s.BoolVar(&f.named, "named", false, "list the named limits and their overrides instead")
 	s.BoolVar(&f.newest, "newest", false, "list the newest first")
-	s.Func("late", "exit with 5 if an event has been due for longer than this `TIME`", func(text string) (err error) {
+	s.Func("late", "exit with 5 if an event, timer, message or expired record has waited longer than this `TIME`", func(text string) (err error) {
 		f.late, err = duration.Parse(text)
 		return err
 	})

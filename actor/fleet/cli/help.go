@@ -45,10 +45,10 @@ var everydayCommands = []helpGroup{
 
 // moreCommands are all the others, which "quorate help more" describes.
 var moreCommands = []helpGroup{
-	{"Inspect in detail", []string{"top", "list", "parked", "retrying", "steps", "versions", "trace", "workers", "limits", "audit"}},
+	{"Inspect in detail", []string{"top", "list", "parked", "retrying", "outbox", "steps", "versions", "trace", "workers", "limits", "audit"}},
 	{"Start", []string{"run-now", "send"}},
 	{"Retry", []string{"mend", "restart", "replay", "retry-step"}},
-	{"Remove", []string{"discard", "purge", "erase"}},
+	{"Remove", []string{"discard", "discard-message", "purge", "erase"}},
 	{"Suspend or terminate", []string{"suspend", "resume", "terminate"}},
 	{"Set limits", []string{"set-limit", "reset-limit"}},
 	{"The database", []string{"migrate", "schema", "backup", "copy", "check"}},

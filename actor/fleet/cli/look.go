@@ -35,7 +35,12 @@ func status(c *call) error {
 	if wantsAlarm {
 		tolerated = c.late
 	}
-	isLate := slices.ContainsFunc(all, func(s fleet.Status) bool { return s.Late() > tolerated })
+	queues, err := hidden.Of(c.Fleet).StoreQueues(c, all)
+	if err != nil {
+		return err
+	}
+	isLate := slices.ContainsFunc(all, func(s fleet.Status) bool { return s.Late() > tolerated }) ||
+		slices.ContainsFunc(queues.ByName.All(), func(q fleet.StoreQueue) bool { return q.Late() > tolerated })
 	if c.json {
 		if err := printEach(c, all); err != nil {
 			return err
@@ -52,12 +57,8 @@ func status(c *call) error {
 		if err := jobs.countRest(c, c.Fleet, all); err != nil {
 			return err
 		}
-		queues, err := hidden.Of(c.Fleet).StoreQueues(c, all)
-		if err != nil {
-			return err
-		}
 		printStatus(c.out, c.self, all, jobs, resting, tolerated)
-		printStoreQueues(c.out, c.self, oncall.StoreQueues(queues))
+		printStoreQueues(c.out, c.self, oncall.StoreQueues(queues, tolerated))
 	}
 	if wantsAlarm && isLate {
 		return errAlarm
@@ -216,8 +217,10 @@ func printStatus(out io.Writer, self string, all []fleet.Status, counted counted
 		} else if resting.N > 0 {
 			verdict = "Nothing is late or has failed."
 		}
-		if hasOtherWork := len(oncall.StoreQueues(all[0].StoreQueues)) > 0; hasOtherWork {
-			verdict = "The fleet has no stuck or failed work."
+		if queues := oncall.StoreQueues(all[0].StoreQueues, late); oncall.CountStuck(queues) > 0 {
+			verdict = "Work of the store is stuck."
+		} else if len(queues) > 0 {
+			verdict = "Nothing is known to be stuck."
 		}
 		fmt.Fprintln(out, verdict)
 		return

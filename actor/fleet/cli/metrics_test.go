@@ -9,6 +9,7 @@ import (
 	"net/http/httptest"
 	"os"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -101,7 +102,9 @@ func prometheusNames(t *testing.T) map[string]bool {
 	}
 	o.Lost("order")
 	o.Request(store.Request{Engine: "sqlite", Writes: true, Batch: 1, Err: store.ErrUnavailable})
-	o.Status(someStatus)
+	status := slices.Clone(someStatus)
+	status[0].StoreQueues.ByName = &fleet.StoreQueueList{{Table: "outbox", Name: "mail"}}
+	o.Status(status)
 	var all metricdata.ResourceMetrics
 	if err := reader.Collect(t.Context(), &all); err != nil {
 		t.Fatal(err)

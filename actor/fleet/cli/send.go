@@ -69,7 +69,7 @@ func sendToSelected(c *call) error {
 	if err != nil {
 		return err
 	}
-	targets, err := c.query().Receivers(c, c.Fleet, many)
+	targets, err := c.query().WithRecords().Receivers(c, c.Fleet, many)
 	if err != nil {
 		return err
 	}

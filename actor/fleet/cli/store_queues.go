@@ -20,14 +20,29 @@ func printStoreQueues(out io.Writer, self string, queues []oncall.StoreQueue) {
 	}
 	var t table
 	for _, q := range queues {
-		if q.Execution == "" {
-			t.add(q.Table, line(q.What, 200))
-		} else {
-			t.add(q.Table, q.What, self+" show "+argument(q.Execution))
+		t.add(q.Table, line(q.Name, 60), q.What, adviceFor(self, q))
+		if q.Cause != "" {
+			t.add("", "", q.Cause)
+		}
+		if q.Error != "" {
+			t.add("", "", errorLine(q.Error, 120))
 		}
 	}
-	fmt.Fprintln(out, "\nWaiting for your application, since a fleet does not handle these:")
+	fmt.Fprintln(out, "\nWaiting for your application:")
 	t.print(out)
+}
+
+// adviceFor returns the command that shows more of a queue, or "".
+func adviceFor(self string, q oncall.StoreQueue) string {
+	switch {
+	case q.IsOutbox() && q.Name == "":
+		return self + " outbox"
+	case q.IsOutbox():
+		return self + " outbox " + argument(q.Name)
+	case q.Execution != "":
+		return self + " show " + argument(q.Execution)
+	}
+	return ""
 }
 
 func (c *call) showTimers(in *fleet.Inspection) {
@@ -60,4 +75,17 @@ func writeStoreQueues(out *bytes.Buffer, q fleet.StoreQueues) {
 	out.WriteString("# HELP quorate_store_late_seconds For how long the oldest of the store's own timers has been overdue.\n")
 	out.WriteString("# TYPE quorate_store_late_seconds gauge\n")
 	fmt.Fprintln(out, "quorate_store_late_seconds", q.Late().Seconds())
+	gauge := func(name, help string, of func(fleet.StoreQueue) float64) {
+		fmt.Fprintf(out, "# HELP %s %s\n# TYPE %[1]s gauge\n", name, help)
+		for _, queue := range q.ByName.All() {
+			fmt.Fprintf(out, "%s{quorate_definition=\"%s\",quorate_queue=\"%s\",quorate_table=\"%s\"} %v\n",
+				name, label(queue.DefinitionID), label(queue.Name), queue.Table, of(queue))
+		}
+	}
+	gauge("quorate_store_queue_waiting", "Messages of a target, overdue timers of a name, or expired records. 1000 stands for more too.",
+		func(q fleet.StoreQueue) float64 { return float64(q.Waiting.N) })
+	gauge("quorate_store_queue_late_seconds", "For how long the oldest of them has waited.",
+		func(q fleet.StoreQueue) float64 { return q.Late().Seconds() })
+	gauge("quorate_store_queue_failing", "1 if Relay or RunTimers fails or hangs on them, otherwise 0.",
+		func(q fleet.StoreQueue) float64 { return oneIf(q.IsFailing()) })
 }

@@ -51,10 +51,11 @@ func wantTexts(t *testing.T, got string, texts ...string) {
 	}
 }
 
-func TestStatusShowsTheStoresOwnRowsWithoutAnAlarm(t *testing.T) {
+func TestStatusShowsTheStoresOwnRows(t *testing.T) {
 	db, f := aStore(t)
-	status := do(t, db, "", 0, "status", "-late", "1m")
-	wantTexts(t, status, "1 overdue, the oldest by 2d", "quorate show o-1", "outbox  1 waiting", "spawns  1 waiting")
+	status := do(t, db, "", exitAlarm, "status", "-late", "1m")
+	do(t, db, "", 0, "status", "-late", "3d")
+	wantTexts(t, status, "1 overdue, the oldest by 2d", "quorate show o-1", "quorate outbox billing", "spawns", "no process runs RunTimers")
 	if strings.Contains(status, "All is well") || strings.Contains(status, "othing is late") {
 		t.Errorf("the status denies the overdue timer:\n%s", status)
 	}
@@ -63,7 +64,7 @@ func TestStatusShowsTheStoresOwnRowsWithoutAnAlarm(t *testing.T) {
 	wantTexts(t, do(t, db, "", 0, "show", "-json", "o-1"), `"Timers":[{"Path":"payment"`)
 
 	harness.ByHand(t, f, "DELETE FROM executions")
-	wantTexts(t, do(t, db, "", 0, "status"), "outbox  1 waiting")
+	wantTexts(t, do(t, db, "", 0, "status"), "quorate outbox billing")
 
 	harness.ByHand(t, f, "DELETE FROM outbox")
 	harness.ByHand(t, f, "DELETE FROM spawns")
@@ -82,6 +83,9 @@ func TestGaugesOfTheStoresOwnRows(t *testing.T) {
 	harness.Must(t, err)
 	for _, text := range []string{served.Body.String(), reportedGauges(t, all)} {
 		wantTexts(t, text, `quorate_store_waiting{quorate_table="timers"} 1`+"\n", `quorate_store_waiting{quorate_table="outbox"} 1000`, `quorate_store_waiting{quorate_table="spawns"} 1`, "quorate_store_late", " 1728")
+		const payment = `{quorate_definition="order",quorate_queue="payment",quorate_table="timers"} `
+		wantTexts(t, text, "quorate_store_queue_waiting"+payment+"1\n", "quorate_store_queue_failing"+payment+"0\n", payment+"1728",
+			`quorate_store_queue_waiting{quorate_definition="",quorate_queue="billing",quorate_table="outbox"} 1`+"\n")
 	}
 }
 

@@ -146,7 +146,7 @@ func printTop(w io.Writer, self string, last, now look, err error) {
 	}
 	fmt.Fprintln(w)
 	printStatus(w, self, now.all, now.jobs, now.resting, time.Minute)
-	printStoreQueues(w, self, oncall.StoreQueues(now.queues))
+	printStoreQueues(w, self, oncall.StoreQueues(now.queues, time.Minute))
 }
 
 // screen is a terminal on which each picture takes the place of the one before.

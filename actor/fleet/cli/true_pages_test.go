@@ -176,7 +176,7 @@ func TestRecordsAreCountedAndFound(t *testing.T) {
 		time.Sleep(time.Hour)
 		s.cli("status", `RECORDS +COUNT +LAST CHANGE\nwallet +30 +1h00m ago`, "!nobody")
 		s.cli("show w/1", `created 2000-01-01 00:00:00.*1h00m ago`)
-		s.browse("?", "Records .* wallet 30 1h00m ago", "!Handlers and publishers")
+		s.browse("?", "Records .* wallet – 30 1h00m ago", "!Handlers and publishers")
 		s.browse("?id=w/1", "Created 1h00m ago Updated 1h00m ago")
 		for _, search := range []string{"?search=owner%3Do1", "?search=owner:+o1"} {
 			s.browse(search, "2 executions", "w/1 ", "w/16 ")

@@ -49,6 +49,8 @@ type one struct {
 	Carried      map[string]string
 	Timeline     timeline.Timeline
 	Changes      table
+	Messages     messageList // in the outbox
+	IsRecord     bool        // that no worker handles
 	Steps        []step
 	Unreadable   string // the steps that cannot be read, and why
 	Hidden, Cut  bool
@@ -100,7 +102,7 @@ func (v *one) Clash() *store.InboxEntry { return selection.ParkedClash(v.Inspect
 // CanSend reports whether it takes messages.
 func (v *one) CanSend() bool {
 	isCancelledRun := v.Journal != nil && v.Standing.Phase == record.Cancelling
-	return v.Standing.Status != "" && !v.Standing.Status.Finished() && !v.isSurelyJob && !isCancelledRun
+	return v.Standing.Status != "" && !v.Standing.Status.Finished() && !v.isSurelyJob && !isCancelledRun && !v.IsRecord
 }
 
 // Awaited returns the message for which a run waits, or "".
@@ -188,6 +190,9 @@ func (r *request) execution(w http.ResponseWriter) error {
 		}
 		v.Labels, v.Keys = r.visible(x.DefinitionID, labels), r.visible(x.DefinitionID, keys)
 		if err := r.readTimeline(v); err != nil {
+			return err
+		}
+		if err := r.readRecord(v); err != nil {
 			return err
 		}
 	}

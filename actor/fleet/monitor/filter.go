@@ -39,6 +39,8 @@ func (r *request) checkForm(d *deed) error {
 		if !r.values.Has("definition") {
 			return badRequest("No definition was named.")
 		}
+	case d.thing == "message":
+		known = append([]string{"seq", "id"}, outboxFilters...) // the others name the view to return to
 	case d.thing == "event" && r.values.Has("seq"):
 		known = append([]string{"seq", "id"}, eventFilters...) // the others name the view to return to
 	case d.thing == "event":

@@ -30,6 +30,7 @@ const searched = 10_000
 type executionList struct {
 	Items       []store.Summary
 	Standings   map[string]selection.Standing
+	Expiries    map[string]time.Time
 	Total       store.Count
 	Definitions []string
 	Next        string
@@ -67,6 +68,9 @@ func (r *request) executions(w http.ResponseWriter) error {
 	if l.Standings, err = selection.Standings(r.Context(), r.h.fleet, l.Items); err != nil {
 		return err
 	}
+	if l.Expiries, err = r.expiries(l.Items); err != nil {
+		return err
+	}
 	if l.Definitions, err = r.definitions(); err != nil {
 		return err
 	}
@@ -74,6 +78,10 @@ func (r *request) executions(w http.ResponseWriter) error {
 	l.LacksWorker = len(l.Items) > 0 && !slices.ContainsFunc(l.Items, isWork)
 	r.Title, r.Page, r.Body = "Executions", "executions", l
 	return r.show(w, http.StatusOK, "executions.html")
+}
+
+func (r *request) expiries(list []store.Summary) (map[string]time.Time, error) {
+	return tables.Labels{Store: r.h.fleet.Store().Sync()}.Expiries(r.Context(), oncall.IDs(list))
 }
 
 // definitions returns the names to choose from.

@@ -30,6 +30,7 @@ var (
 		{Page: "steps", Text: "Steps", Link: "?view=steps"},
 		{Page: "executions", Text: "Executions", Link: "?view=executions&order=newest"},
 		{Page: "events", Text: "Events", Link: "?view=events"},
+		{Page: "outbox", Text: "Outbox", Link: "?view=outbox"},
 		{Page: "limits", Text: "Limits", Link: "?view=limits"},
 		{Page: "audit", Text: "Audit", Link: "?view=audit"},
 	}

@@ -74,6 +74,7 @@ func WithAccess(access func(*http.Request) Access) Option {
 // These values also pass through show:
 //
 //   - A message that an execution has published. Its definition is "publisher:" followed by the message's target.
+//   - A message in the outbox, with the definition of the record that has emitted it. It is hidden if that is unknown.
 //   - An execution's labels, as one JSON object. Users can still search for a label that show hides.
 //   - The values of a workflow's steps and of a stream, one at a time. They need not be JSON objects.
 //   - A result on the page of a parent or a caller. It passes through show twice: first with its own definition, and
@@ -248,6 +249,8 @@ func (r *request) answer(w http.ResponseWriter) error {
 		return r.filteredJobs(w, r.listJobs)
 	case r.Get("view") == "events":
 		return r.filteredEvents(w)
+	case r.Get("view") == "outbox":
+		return r.outbox(w)
 	case r.Get("view") == "steps":
 		return r.steps(w)
 	case r.Get("view") == "workers":
@@ -340,10 +343,10 @@ func (r *request) fail(w http.ResponseWriter, err error) {
 // pages returns the templates, each with the layout around it.
 var pages = sync.OnceValue(func() map[string]*template.Template {
 	all := make(map[string]*template.Template)
-	layout := template.Must(template.New("").Funcs(functions).Funcs(formFunctions).ParseFS(web, "web/layout.html", "web/parts.html", "web/timeline.html", "web/journal.html", "web/job.html"))
+	layout := template.Must(template.New("").Funcs(functions).Funcs(formFunctions).ParseFS(web, "web/layout.html", "web/parts.html", "web/timeline.html", "web/journal.html", "web/job.html", "web/store.html"))
 	for _, name := range []string{
 		"overview.html", "list.html", "jobs.html", "executions.html", "events.html", "execution.html", "steps.html", "workers.html",
-		"table.html", "unreadable.html", "confirm.html", "problem.html",
+		"table.html", "outbox.html", "unreadable.html", "confirm.html", "problem.html",
 	} {
 		all[name] = template.Must(template.Must(layout.Clone()).ParseFS(web, "web/"+name))
 	}

@@ -138,7 +138,7 @@ func (h *Handler) look(ctx context.Context) (_ *overview, err error) {
 	if err != nil {
 		return nil, err
 	}
-	o.StoreQueues = oncall.StoreQueues(queues)
+	o.StoreQueues = oncall.StoreQueues(queues, lateAfter)
 	if o.census, err = joblist.Count(ctx, st, ""); err != nil {
 		return nil, err
 	}
@@ -188,6 +188,11 @@ func (h *Handler) look(ctx context.Context) (_ *overview, err error) {
 	// By the minute, so that rows seldom change places.
 	slices.SortStableFunc(o.Status, func(a, b fleet.Status) int { return cmp.Compare(b.Late()/time.Minute, a.Late()/time.Minute) })
 	return o, o.readLastHour(ctx, st)
+}
+
+// IsOfStore reports whether the database has records or their messages, but no jobs, workflows or handlers.
+func (o overview) IsOfStore() bool {
+	return len(o.Records)+len(o.StoreQueues) > 0 && len(o.Jobs)+len(o.Others) == 0
 }
 
 // sortOutJobs lets jobs and runs be spoken of in their own words.
@@ -308,6 +313,9 @@ func (o *overview) sumUp(census joblist.CountsByDefinition) {
 		if part.n.N > 0 {
 			say = append(say, words.Count(part.n)+part.what)
 		}
+	}
+	if n := oncall.CountStuck(o.StoreQueues); n > 0 {
+		say = append(say, words.Number(store.Count{N: n}, "stuck queue"))
 	}
 	if slices.ContainsFunc(o.Cleanup, func(f oncall.Finding) bool { return f.Alarm }) {
 		say = append(say, "Clean-up is behind")

@@ -68,7 +68,7 @@ func TestOverviewShowsTheStoresOwnRows(t *testing.T) {
 		commitOwnRows(t, p.f.Fleet)
 		p.f.Advance(time.Minute)
 		page := p.get("")
-		wants(t, page, "1 overdue, the oldest by 2d", "<b>outbox</b> <div>1 waiting", "<b>spawns</b> <div>1 waiting")
+		wants(t, page, "1 overdue, the oldest by 2d", "outbox billing</a></b> <div>1 waiting", "<b>spawns</b> <div>1 waiting")
 		lacks(t, page, "All is well", "Nothing is late")
 		wants(t, p.get(linkWith(t, page, "id=invoice-1")), "Timers that your application fires", `<th scope="row">payment</th>`)
 	})

@@ -1,6 +1,7 @@
 package monitor
 
 import (
+	"fmt"
 	"net/http"
 	"strings"
 
@@ -57,6 +58,11 @@ func (r *request) receivers(d *deed) (*target, error) {
 	}
 	if x.IsCancelledRun() {
 		return nil, &refusal{http.StatusConflict, "Nothing was sent: " + id + " has been cancelled, and receives no message."}
+	}
+	if why, err := x.RefusalOfRecord(r.Context(), f); err != nil {
+		return nil, err
+	} else if why != nil {
+		return nil, &refusal{http.StatusConflict, fmt.Sprintf("Nothing was sent: %v.", why)}
 	}
 	sure, err := r.sameRun(x)
 	if err != nil {

@@ -25,11 +25,15 @@ const (
 // WithSender returns the JSON of an event as the outbox stores it. An event can have a sender already, if another relay
 // has passed it on. That one is replaced.
 func WithSender(event, id string) string {
+	fields, _ := cutSender(event)
+	return beginning + Escaped(id) + `",` + fields
+}
+
+// Escaped returns an id as [SQLSender] yields it.
+func Escaped(id string) string {
 	var room [128]byte
 	quoted := jsontext.AppendQuoted(room[:0], id)
-	sender := strings.ReplaceAll(string(quoted[1:len(quoted)-1]), `\"`, `\u0022`)
-	fields, _ := cutSender(event)
-	return beginning + sender + `",` + fields
+	return strings.ReplaceAll(string(quoted[1:len(quoted)-1]), `\"`, `\u0022`)
 }
 
 // WithoutSender returns the JSON of an event as it was emitted.

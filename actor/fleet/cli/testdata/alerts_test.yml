@@ -82,6 +82,22 @@ tests:
         exp_samples:
           - {labels: '{alertname="QuorateHeldBack"}', value: 1}
 
+  - name: a dead broker, a forgotten RunTimers and a stopped sweep
+    interval: 1m
+    input_series:
+      - {series: 'quorate_late_seconds{quorate_definition="invoice"}', values: 0x75}
+      - {series: 'quorate_store_queue_late_seconds{quorate_queue="mail",quorate_table="outbox"}', values: 0+60x75}
+      - {series: 'quorate_store_queue_late_seconds{quorate_definition="invoice",quorate_queue="due",quorate_table="timers"}', values: 0+60x75}
+      - {series: 'quorate_store_queue_late_seconds{quorate_table="expired"}', values: 0+60x75}
+    promql_expr_test:
+      - {expr: 'count_over_time(ALERTS[5m])', eval_time: 5m, exp_samples: []}
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 72m
+        exp_samples:
+          - {labels: '{alertname="QuorateOutboxLate"}', value: 1}
+          - {labels: '{alertname="QuorateTimersLate"}', value: 1}
+          - {labels: '{alertname="QuorateExpiredKept"}', value: 1}
+
   - name: long jobs, a tenth of cards declined, and steps that succeed at their second attempt
     interval: 1m
     input_series:

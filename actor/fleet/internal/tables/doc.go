@@ -15,7 +15,8 @@
 //     exhausted_by are set once the event has gone to OnFailure. For a parked event, and a start that is not delegated,
 //     was_due tells when the last attempt ended. A parked job that has not gone to OnFailure has its labels in exhausted_by.
 //   - quorate_replies: a reply to a call, until it expires. Under quorate/waits/ it is a worker's report of why events
-//     wait. Under quorate/turns it is a request of package rivals. See also [Cancellations] and [Forms].
+//     wait. Under quorate/turns it is a request of package rivals, and under quorate/loops a report of package
+//     polling. See also [Cancellations] and [Forms].
 //   - quorate_checkpoints: a checkpoint of the event whose column checkpoints equals its scope. stored_at is in
 //     microseconds.
 //   - quorate_journal: a step of a workflow. The latest are in the execution's history.quorate_journal instead.

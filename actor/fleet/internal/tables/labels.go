@@ -4,7 +4,9 @@ import (
 	"cmp"
 	"context"
 	"encoding/json"
+	"strconv"
 	"strings"
+	"time"
 
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/internal/base/enginectx"
@@ -120,4 +122,27 @@ func (t Labels) RemoveChanged(ctx context.Context, changed []Changed) (removed i
 		removed += int(results[i].RowsAffected)
 	}
 	return removed, err
+}
+
+// Expiries returns when those of some executions expire that have an expiry. It sends one request.
+func (t Labels) Expiries(ctx context.Context, ids []string) (map[string]time.Time, error) {
+	const sql = `SELECT execution_id,value FROM quorate_labels WHERE execution_id=? AND name='` + facts.LabelExpires + `'`
+	stmts := make([]engine.Statement, len(ids))
+	for i, id := range ids {
+		stmts[i] = engine.Statement{Name: onCall, SQL: sql, Args: []engine.Value{engine.Text(id)}}
+	}
+	results, err := query.All(ctx, t.Store, stmts...)
+	expiries := make(map[string]time.Time)
+	for _, row := range query.RowsOf(results...) {
+		if label := row.Text(1); label != "" {
+			expiries[row.Text(0)] = expiryIn(label)
+		}
+	}
+	return expiries, err
+}
+
+// expiryIn returns the time in the value of [facts.LabelExpires].
+func expiryIn(label string) time.Time {
+	micros, _ := strconv.ParseInt(label, 10, 64)
+	return time.UnixMicro(micros).UTC()
 }

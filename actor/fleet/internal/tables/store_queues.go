@@ -27,6 +27,7 @@ type QueueCounts struct {
 	OverdueTimers, Outbox, Spawns store.Count
 	// Oldest is the overdue timer that fell due first, if there is any.
 	Oldest StoreTimer
+	ByName []Queue
 }
 
 // Count reads the first rows of each table in one request.
@@ -36,11 +37,13 @@ func (t StoreQueues) Count(ctx context.Context, now time.Time) (QueueCounts, err
 		return engine.Statement{Name: "count store queue", SQL: `SELECT count(*) AS n FROM (` + rows + `) q`, Args: args}
 	}
 	due, limit := engine.Float(float64(now.UnixMicro())/1e6), engine.Int(mostQueued+1)
-	results, err := query.All(ctx, t.Store,
+	totals := []engine.Statement{
 		count(overdue, due, limit),
 		count(`SELECT seq FROM outbox ORDER BY seq LIMIT ?`, limit),
 		count(`SELECT seq FROM spawns ORDER BY seq LIMIT ?`, limit),
-		engine.Statement{Name: "oldest store timer", SQL: overdue, Args: []engine.Value{due, engine.Int(1)}})
+		{Name: "oldest store timer", SQL: overdue, Args: []engine.Value{due, engine.Int(1)}},
+	}
+	results, err := query.All(ctx, t.Store, append(totals, t.byName(now)...)...)
 	if err != nil {
 		return QueueCounts{}, err
 	}
@@ -52,6 +55,7 @@ func (t StoreQueues) Count(ctx context.Context, now time.Time) (QueueCounts, err
 	if rows := query.RowsOf(results[3]); len(rows) > 0 {
 		counts.Oldest = storeTimerIn(rows[0])
 	}
+	counts.ByName = queuesIn(results[len(totals):])
 	return counts, nil
 }
 

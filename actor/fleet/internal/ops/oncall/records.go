@@ -8,6 +8,7 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/internal/base/hidden"
+	"github.com/quorate/quorate/internal/sql/keys"
 	"github.com/quorate/quorate/store"
 )
 
@@ -16,6 +17,7 @@ type RecordCount struct {
 	DefinitionID string
 	store.Count
 	ChangedAt time.Time
+	Keys      []string // the declared ones, as in "email (unique)"
 }
 
 // Records has the definitions with typed records.
@@ -49,12 +51,29 @@ func CountRecords(ctx context.Context, s *store.Store, all []fleet.Status) (reco
 	if err != nil {
 		return nil, fmt.Errorf("count records: %w", err)
 	}
+	declaredKeys, err := keysByDefinition(ctx, s)
+	if err != nil {
+		return nil, fmt.Errorf("read the declared keys: %w", err)
+	}
 	for i, q := range every {
 		if latest := pages[i].Items; len(latest) > 0 {
-			records = append(records, RecordCount{q.DefinitionID, counts[i], latest[0].MovedAt})
+			records = append(records, RecordCount{q.DefinitionID, counts[i], latest[0].MovedAt, declaredKeys[q.DefinitionID]})
 		}
 	}
 	return records, nil
+}
+
+func keysByDefinition(ctx context.Context, s *store.Store) (map[string][]string, error) {
+	declarations, err := keys.Declarations(ctx, s.Engine())
+	described := make(map[string][]string)
+	for _, d := range declarations {
+		text := d.Field.Text()
+		if d.IsUnique {
+			text += " (unique)"
+		}
+		described[d.Field.Definition] = append(described[d.Field.Definition], text)
+	}
+	return described, err
 }
 
 // IsAllOf reports whether a definition has only records, and neither workers nor events nor failures.

@@ -53,6 +53,17 @@ func (q Executions) withoutRecords(ctx context.Context, f *fleet.Fleet, a fleet.
 	return slices.DeleteFunc(slices.Clone(list), func(it store.Summary) bool { return phases[it.ID] != "" }), err
 }
 
+// WithRecords keeps the records that no worker handles. Their handlers may only not be deployed yet.
+func (q Executions) WithRecords() Executions {
+	q.keepsRecords = true
+	return q
+}
+
+// RefusalOfRecord returns a refusal if n is a record that no worker handles, or nil.
+func (n Named) RefusalOfRecord(ctx context.Context, f *fleet.Fleet) (refusal, err error) {
+	return hidden.Of(f).Operator().RefuseRecord(ctx, n.stored)
+}
+
 // HasRecords reports whether q selects a typed record that has not finished. As for counts, the status pending marks one.
 func (q Executions) HasRecords(ctx context.Context, f *fleet.Fleet) (bool, error) {
 	if !q.allows(store.StatusPending) {

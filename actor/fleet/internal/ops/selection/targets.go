@@ -38,10 +38,10 @@ type Targets struct {
 	Troubles Texts
 }
 
-// Receivers returns up to limit of those that q selects and that have not ended. An event waits for its worker, so these
-// include typed records: their handlers may only be stopped, or not deployed yet.
+// Receivers returns up to limit of those that q selects and that have not ended. It leaves out the records that no
+// worker handles, unless q is [Executions.WithRecords].
 func (q Executions) Receivers(ctx context.Context, f *fleet.Fleet, limit int) (*Targets, error) {
-	q.keepsRecords, q.withJobs = true, q.Status == nil
+	q.withJobs = q.Status == nil
 	t, err := q.Targets(ctx, f, fleet.ActionCancel, limit)
 	if err != nil {
 		return nil, err

@@ -3,6 +3,7 @@ package bounds
 import (
 	"slices"
 
+	"github.com/quorate/quorate/actor/fleet/internal/tables"
 	"github.com/quorate/quorate/internal/sql/polling"
 	"github.com/quorate/quorate/store"
 )
@@ -19,6 +20,10 @@ func (w *world) playLoops(s *store.Store) {
 	outbox.Skip(slices.Values([]polling.Record{page[0].Record}))
 	must(outbox.Poll(w.ctx))
 	must(outbox.Page(w.ctx, 0))
+	messages := tables.Outbox{Store: s}
+	_, _, err := messages.List(w.ctx, tables.OutboxQuery{Execution: "none", Limit: 50})
+	w.ok(err)
+	must(messages.Discard(w.ctx, must(messages.Find(w.ctx, page[0].Seq))))
 	w.ok(outbox.Remove(w.ctx, page))
 
 	reporter := polling.Reporter{Store: s, ID: "process"}

@@ -142,6 +142,9 @@ func inbox() []bound {
 		is("pending spawns", 200, 0, "a page"),
 		is("due timers", 200, 0, "a page"),
 		is("count store queue", 3100, 0, "the first 1,000 rows"),
+		is("store queues by name", 60_000, 0, "the first and the last 1,000 rows"),
+		is("list outbox", 60_000, 0, "a window of 10,000"),
+		is("discard message", few, 1, "its key"),
 		is("oldest store timer", few, 0, "the first row"),
 		is("store timers", few, 0, "those of one execution"),
 	})

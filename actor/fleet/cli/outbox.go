@@ -1,0 +1,78 @@
+package cli
+
+import (
+	"fmt"
+	"strconv"
+
+	"github.com/quorate/quorate/actor/fleet/internal/report/words"
+	"github.com/quorate/quorate/actor/fleet/internal/tables"
+)
+
+func init() {
+	commands = append(commands,
+		command{name: "outbox", args: "[TARGET]", does: "the messages that wait for Relay, oldest first", flags: "execution limit", max: 1, run: outbox},
+		command{name: "discard-message", args: "SEQ", does: "delete a message of the outbox", flags: "yes", min: 1, max: 1, writes: true, run: discardMessage,
+			more: "The later messages of its record then follow. A delivery that is under way is not stopped."})
+}
+
+// outboxPage is how many messages one request lists.
+const outboxPage = 100
+
+// outbox lists the waiting messages.
+func outbox(c *call) error {
+	q := tables.OutboxQuery{Execution: c.exec}
+	if len(c.args) > 0 {
+		q.Target = c.args[0]
+	}
+	var found []tables.OutboxMessage
+	hasMore := true
+	for hasMore && len(found) < c.limit {
+		q.Limit = min(c.limit-len(found), outboxPage)
+		page, next, err := tables.Outbox{Store: c.Store().Sync()}.List(c, q)
+		if err != nil {
+			return err
+		}
+		found = append(found, page...)
+		q.After, hasMore = next, next > 0
+	}
+	if len(found) == 0 {
+		return c.noneFound("No such message waits.")
+	}
+	if c.json {
+		return printEach(c, found)
+	}
+	t := newTable("", " SEQ", "TARGET", "RECORD", "KIND", " CREATED", "LATEST ERROR")
+	for _, m := range found {
+		t.add(fmt.Sprint(m.Seq), line(m.Target, 30), line(m.Execution, idWidth), line(m.Kind, 30), words.Ago(m.CreatedAt), errorLine(m.Error, 100))
+	}
+	t.print(c.out)
+	if hasMore {
+		c.footer("These are the first %d: add -limit %d.", len(found), 10*c.limit)
+	}
+	c.footer("To give one up: %s discard-message SEQ", c.self)
+	return nil
+}
+
+// discardMessage deletes one message of the outbox.
+func discardMessage(c *call) error {
+	seq, err := strconv.ParseInt(c.args[0], 10, 64)
+	if err != nil {
+		return usagef(`%q is not a sequence number: see "quorate outbox"`, c.args[0])
+	}
+	messages := tables.Outbox{Store: c.Store().Sync()}
+	m, err := messages.Find(c, seq)
+	if err != nil {
+		return err
+	}
+	if m == nil {
+		return fmt.Errorf("%w: no message with the number %d waits", errNoMatch, seq)
+	}
+	if err := c.confirm("Discard " + m.Describe() + "? It is never delivered."); err != nil {
+		return err
+	}
+	c.beginChange([]string{m.Describe()}, m.Executions())
+	if c.audit.Changed, err = messages.Discard(c, m); err != nil {
+		return err
+	}
+	return c.done("Discarded: %s", number(c.audit.Changed, "message"))
+}

@@ -58,7 +58,10 @@ var commands = []command{
 	{name: "list", does: "executions, by any combination of filters", flags: filters + " key by limit newest", run: list,
 		more: "Executions are listed by id. With a time filter, they are listed by their last commit,\n" +
 			"oldest first, to within ten minutes. -by error replaces numbers and ids with #. Jobs that\n" +
-			"have not ended are left out: see \"quorate jobs\"."},
+			"have not ended are left out: see \"quorate jobs\".\n\n" +
+			"  quorate list -key 'order:customer, placed desc=ann'\n\n" +
+			"-key lists records in the key's order. Give the values of its first fields, separated by\n" +
+			"commas and quoted as in CSV, or leave out \"=\" to list all records."},
 	{name: "show", args: "ID", does: "one execution: what it waits for, its steps, mailbox, timers, timeline, children and state", flags: "key limit", min: 1, max: 1, run: show,
 		more: "Instead of ID, -key finds a record: quorate show -key account:email=ann@example.com"},
 	{name: "trace", args: "ID", does: "the stored steps of an execution's timeline, as JSON", min: 1, max: 1, run: trace},
@@ -149,7 +152,10 @@ var commands = []command{
 			"exit code."},
 	{name: "migrate", does: "create or upgrade all of Quorate's tables, or revert an upgrade", flags: "down index unique drop-key watch unwatch", standalone: true, run: migrate,
 		more: "Run it as a user who may change the schema. It is safe to repeat and to interrupt.\nA SQLite file is created if it is missing.\nWith -down it returns the tables to the previous release, if its schema differs.\n" +
-			"After -unwatch, watchers have lost their positions."},
+			"After -unwatch, watchers have lost their positions.\n\n" +
+			"  quorate migrate -index 'order:customer, placed desc'\n\n" +
+			"The kinds of a key's fields come from its declaration, or else from the latest records.\n" +
+			"You can also write them: 'order:customer text, placed time desc'."},
 	{name: "schema", args: "ENGINE [FOLDER]", does: "print all tables as SQL for sqlite, rqlite or postgres", flags: "tool", min: 1, max: 2, standalone: true, run: printSchema,
 		more: "The script is for an empty database. To upgrade one, use \"quorate migrate\".\nOr let the application's own tool create and upgrade the tables on PostgreSQL:\n  quorate schema -tool goose postgres migrations\nadds the files that the folder lacks, numbered after those that it has."},
 	{name: "completion", args: "SHELL", does: "print the completion script for bash, zsh or fish", min: 1, max: 1, standalone: true, run: completion,

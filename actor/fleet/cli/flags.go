@@ -66,7 +66,7 @@ func (f *flags) set() *flag.FlagSet {
 	s.Func("execution", "for the execution `ID`", textFilter(&f.exec))
 	s.Func("status", "in this `STATUS`: queued, running, suspended, failed, …; may be a list, or repeated", f.addStatuses)
 	s.Func("label", "with the label `NAME=VALUE`; may be repeated", f.addLabel)
-	s.Func("key", "the records with the key `DEFINITION:FIELD=VALUE`", f.setKey)
+	s.Func("key", "the records with the key `DEFINITION:KEY=VALUE`", f.setKey)
 	s.Func("idle", "unfinished, with no commit for this `TIME` (90m, 1d12h, 2w) or since a date", timeFilter(&f.idle))
 	s.Func("finished", "finished more than this `TIME` ago, or before a date (2026-01-31, in UTC)", timeFilter(&f.finished))
 	s.Func("since", "with a commit, or for jobs an attempt, within this `TIME`, or since a date", timeFilter(&f.since))

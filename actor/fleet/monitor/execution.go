@@ -45,7 +45,8 @@ type one struct {
 	Own          *shownJob  // the job, if it is one
 	Others       []shownJob // of its id
 	IsOtherJob   bool       // the page is not about the job that was inspected
-	Labels, Keys map[string]string
+	Labels       map[string]string
+	Keys         []shownKey
 	Carried      map[string]string
 	Timeline     timeline.Timeline
 	Changes      table
@@ -170,6 +171,9 @@ func (r *request) execution(w http.ResponseWriter) error {
 	if x := in.Execution; x != nil {
 		data := r.h.data(r.Request, x.DefinitionID, x.Context.Raw())
 		v.Hidden = data == ""
+		if v.Keys, err = r.keysOf(x, data); err != nil {
+			return err
+		}
 		if v.HasResult() {
 			data = joblist.Unpacked(data)
 		}
@@ -184,11 +188,7 @@ func (r *request) execution(w http.ResponseWriter) error {
 		if err != nil {
 			return err
 		}
-		keys, err := oncall.Keys(r.Context(), r.h.fleet.Store().Sync(), x.ID)
-		if err != nil {
-			return err
-		}
-		v.Labels, v.Keys = r.visible(x.DefinitionID, labels), r.visible(x.DefinitionID, keys)
+		v.Labels = r.visible(x.DefinitionID, labels)
 		if err := r.readTimeline(v); err != nil {
 			return err
 		}

@@ -14,7 +14,6 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet/internal/admin/jobaction"
 	"github.com/quorate/quorate/actor/fleet/internal/admin/joblist"
-	"github.com/quorate/quorate/actor/fleet/internal/ops/oncall"
 	"github.com/quorate/quorate/actor/fleet/internal/ops/selection"
 	"github.com/quorate/quorate/actor/fleet/internal/report/timeline"
 	"github.com/quorate/quorate/actor/fleet/internal/report/words"
@@ -36,12 +35,14 @@ type listOfJobs struct {
 	// Named is the execution whose id is the text of a search, and Handlers the address of the records and handlers that it finds.
 	Named    string
 	Handlers template.URL
+	// ByKeys has the keys through which it finds records.
+	ByKeys []linkedText
 	// Buttons act on all its pages.
 	Buttons []choice
 	// IsNarrowed tells that it has filters which the counts of the tabs do not know.
 	IsNarrowed bool
 
-	beside url.Values // the filters of Handlers
+	beside url.Values // the filters of Handlers or of ByKeys, if those have only one address
 }
 
 // tab leads to the rows in a state, or to all.
@@ -133,7 +134,10 @@ func (r *request) listJobs(w http.ResponseWriter) error {
 		if err := r.lookBesideJobs(&l, q.Search, census); err != nil {
 			return err
 		}
-		hasOthers := l.Handlers != "" || slices.ContainsFunc(page.Rows, func(row joblist.Row) bool { return row.ID != l.Named })
+		if err := r.lookByKeys(&l, q.Search); err != nil {
+			return err
+		}
+		hasOthers := l.Handlers != "" || len(l.ByKeys) > 0 || slices.ContainsFunc(page.Rows, func(row joblist.Row) bool { return row.ID != l.Named })
 		if isFromBox := r.values.Has("search"); isFromBox && l.Named != "" && !hasOthers {
 			return r.goTo(w, url.Values{"id": {l.Named}})
 		}
@@ -179,16 +183,6 @@ func (r *request) lookBesideJobs(l *listOfJobs, text string, census joblist.Coun
 		l.Named = text
 	case !errors.Is(err, store.ErrNotFound) && !errors.Is(err, store.ErrInvalid):
 		return err
-	}
-	if byKey, isKey := oncall.ParseKey(text); isKey {
-		switch page, err := r.h.fleet.Store().Sync().List(r.Context(), byKey); {
-		case len(page.Items) > 0:
-			l.beside = url.Values{"view": {"executions"}, "definition": {byKey.DefinitionID}, "label": {labelFilter(byKey.Labels[0].Name, byKey.Labels[0].Value)}}
-			l.Handlers = template.URL("?" + l.beside.Encode())
-			return nil
-		case err != nil && !errors.Is(err, store.ErrSchema) && !errors.Is(err, store.ErrInvalid): // those mean that it is no key
-			return err
-		}
 	}
 	q, filter := store.ListQuery{IDPrefix: text, Limit: pageSize}, "prefix"
 	value := text

@@ -46,5 +46,5 @@ func (r *request) labels() ([]store.Label, error) {
 	if labels == nil && r.Get("label") != "" {
 		return nil, badRequest("A label is written as name=value.")
 	}
-	return labels, nil
+	return labels, r.encodeKeys(labels)
 }

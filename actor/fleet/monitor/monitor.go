@@ -76,6 +76,8 @@ func WithAccess(access func(*http.Request) Access) Option {
 //   - A message that an execution has published. Its definition is "publisher:" followed by the message's target.
 //   - A message in the outbox, with the definition of the record that has emitted it. It is hidden if that is unknown.
 //   - An execution's labels, as one JSON object. Users can still search for a label that show hides.
+//   - For a search or filter by a key, an invented record with only that key's fields. Users can use the key only if show
+//     returns those fields unchanged. A record's page displays the keys whose fields it displays.
 //   - The values of a workflow's steps and of a stream, one at a time. They need not be JSON objects.
 //   - A result on the page of a parent or a caller. It passes through show twice: first with its own definition, and
 //     then with the definition of that page's execution.

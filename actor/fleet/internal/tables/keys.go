@@ -8,30 +8,8 @@ import (
 
 	"github.com/quorate/quorate/internal/sql/declared"
 	"github.com/quorate/quorate/internal/sql/keys"
-	"github.com/quorate/quorate/internal/sql/query"
-	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
-
-// Keys is quorate_keys, which exists only once a key has been declared.
-type Keys struct{ Store *store.Store }
-
-// Of returns the keys of an execution, by field.
-func (t Keys) Of(ctx context.Context, id string) (map[string]string, error) {
-	exists, err := declared.Keys.Exists(ctx, t.Store.Engine())
-	if !exists {
-		return nil, err
-	}
-	const sql = `SELECT (SELECT f.field FROM quorate_fields f WHERE f.name=k.name) AS field,k.value AS value FROM quorate_keys k WHERE k.execution_id=?`
-	rows, err := query.Rows(ctx, t.Store, onCall, sql, engine.Text(id))
-	found := make(map[string]string)
-	for _, row := range rows {
-		if field := row.Text(0); field != "" { // Otherwise its declaration has been withdrawn.
-			found[field] = row.Text(1)
-		}
-	}
-	return found, err
-}
 
 // declarationChecks are the rules of a database in which something is declared.
 func declarationChecks(ctx context.Context, eng engine.Engine) (rules []Check, _ error) {

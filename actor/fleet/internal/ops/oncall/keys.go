@@ -2,24 +2,109 @@ package oncall
 
 import (
 	"context"
+	"fmt"
+	"slices"
 	"strings"
 
-	"github.com/quorate/quorate/actor/fleet/internal/tables"
 	"github.com/quorate/quorate/internal/sql/keys"
 	"github.com/quorate/quorate/store"
+	"github.com/quorate/quorate/store/engine"
 )
 
-// Keys returns the keys of a record, by field.
-func Keys(ctx context.Context, s *store.Store, id string) (map[string]string, error) {
-	return tables.Keys{Store: s}.Of(ctx, id)
+// DeclaredKeys is the declarations of a database.
+type DeclaredKeys []keys.Declaration
+
+// ReadyKeys returns the declarations by which records can be found.
+func ReadyKeys(ctx context.Context, eng engine.Engine) (DeclaredKeys, error) {
+	all, err := keys.Declarations(ctx, eng)
+	return slices.DeleteFunc(all, func(d keys.Declaration) bool { return !d.IsReady }), err
 }
 
-// ParseKey returns the query for the records with a key that is written as DEFINITION:FIELD=VALUE.
-func ParseKey(text string) (q store.ListQuery, isKey bool) {
-	name, value, _ := strings.Cut(text, "=")
-	at := strings.LastIndex(name, ":")
-	if at <= 0 || value == "" {
-		return q, false
+// Of returns the fields of a definition.
+func (all DeclaredKeys) Of(definition string) (fields []keys.Field) {
+	for _, d := range all {
+		if d.Field.Definition == definition {
+			fields = append(fields, d.Field)
+		}
 	}
-	return store.ListQuery{DefinitionID: name[:at], Labels: []store.Label{{Name: keys.LabelPrefix + name[at+1:], Value: value}}}, true
+	return slices.Compact(fields) // An index remains while it becomes unique.
+}
+
+// Find returns the one field that a text names. If none is declared, it returns the field as it was written.
+func (all DeclaredKeys) Find(text KeyText) (_ keys.Field, isDeclared bool, _ error) {
+	found := keys.Matching(all.Of(text.Definition), text.Key)
+	switch len(found) {
+	case 0:
+		return keys.Field{Definition: text.Definition, Name: text.Key.String()}, false, nil
+	case 1:
+		return found[0], true, nil
+	}
+	var names []string
+	for _, f := range found {
+		names = append(names, f.Argument())
+	}
+	return keys.Field{}, false, &store.InvalidError{Field: fmt.Sprintf("key %q", text.Key), Reason: "names several declarations; write one of " + strings.Join(names, " or ")}
+}
+
+// Key is one key of a record.
+type Key struct {
+	Field keys.Field
+	// Name is the key's text. It has the kinds only if it would otherwise name another key too.
+	Name string
+	// Values has a text for each of its fields.
+	Values []string
+}
+
+// In returns the keys of a record. A key with a slice comes once for each element.
+func (all DeclaredKeys) In(x *store.Execution) (found []Key) {
+	fields := all.Of(x.DefinitionID)
+	for _, f := range fields {
+		name := f.Name
+		if short, _ := keys.Parse(f.Text()); slices.Equal(keys.Matching(fields, short), []keys.Field{f}) {
+			name = f.Text()
+		}
+		for _, values := range valuesIn(f, x.Context.Raw()) {
+			found = append(found, Key{f, name, values})
+		}
+	}
+	return found
+}
+
+// valuesIn returns the values of each key that a context has in a field.
+func valuesIn(f keys.Field, context string) [][]string {
+	if stored, _ := f.In(context); len(stored) == 0 {
+		return nil
+	}
+	spec, _ := f.Spec() // A field without one has no keys.
+	all := [][]string{nil}
+	for _, p := range spec {
+		var longer [][]string
+		for _, values := range all {
+			for _, text := range p.TextsIn(context) {
+				longer = append(longer, append(slices.Clip(values), text))
+			}
+		}
+		all = longer
+	}
+	return all
+}
+
+// NamedBy returns the filters that a search names, as DEFINITION:KEY, DEFINITION:KEY=VALUES or KEY=VALUES.
+func (all DeclaredKeys) NamedBy(search string) (filters []KeyFilter) {
+	text, err := ParseKeyText(search)
+	if err != nil || text.Definition == "" && text.Values == "" {
+		return nil
+	}
+	definitions := []string{text.Definition}
+	if text.Definition == "" {
+		for _, d := range all {
+			definitions = append(definitions, d.Field.Definition)
+		}
+	}
+	for _, definition := range slices.Compact(definitions) {
+		for _, f := range keys.Matching(all.Of(definition), text.Key) {
+			filters = append(filters, KeyFilter{f, text.Values})
+		}
+	}
+	return filters
 }

@@ -5,7 +5,6 @@ import (
 	"fmt"
 
 	"github.com/quorate/quorate/actor"
-	"github.com/quorate/quorate/actor/fleet/internal/tables"
 	"github.com/quorate/quorate/internal/sql/declared"
 	"github.com/quorate/quorate/internal/sql/keys"
 	"github.com/quorate/quorate/store"
@@ -37,7 +36,6 @@ func (w *world) playKeys() {
 		_, _ = in.LoadBy("Email", "absent@x")
 		return errors.Join(in.Update("user/1", takeEmailOf(2)), in.Update("user/2", takeEmailOf(1)))
 	}).Await(w.ctx))
-	must(tables.Keys{Store: synchronous}.Of(w.ctx, "user/3"))
 	must(users.Remove(w.ctx, "user/3").Await(w.ctx))
 	team := users.Where("Team", "red")
 	team.Limit = 10

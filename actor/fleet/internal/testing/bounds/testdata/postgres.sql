@@ -12964,11 +12964,6 @@ LIMIT 1;
 SELECT execution_id AS id,path AS path,fire_at AS fire_at FROM timers WHERE fire_at<=? ORDER BY fire_at,execution_id,path LIMIT ?;
 
 -- on call
-SELECT (SELECT f.field FROM quorate_fields f WHERE f.name=k.name) AS field,k.value AS value
-FROM quorate_keys k
-WHERE k.execution_id=?;
-
--- on call
 SELECT DISTINCT execution_id FROM quorate_inbox WHERE seq IN (?) ORDER BY 1;
 
 -- on call

@@ -20,6 +20,7 @@ func (r *Records[T]) RemoveAll(ctx context.Context, q store.ListQuery) (int, err
 	return r.set.removeAll(ctx, q)
 }
 
+// removalPage is the size of the pages after the first. That one has the default size, so it can share a request.
 const removalPage = 1000
 
 // removal is one call of RemoveAll.
@@ -48,7 +49,7 @@ func (rs *recordSet) removeAll(ctx context.Context, q store.ListQuery) (int, err
 		case err != nil || page.Next == "":
 			return r.removed, err
 		default:
-			r.query.Cursor = page.Next
+			r.query.Cursor, r.query.Limit = page.Next, removalPage
 		}
 	}
 }
@@ -70,7 +71,6 @@ func (rs *recordSet) newRemoval(q store.ListQuery) (*removal, error) {
 	case !hasFilter:
 		return nil, &store.InvalidError{Field: "query", Reason: "has no filter, and would remove all records"}
 	}
-	r.query.Limit = removalPage
 	return r, nil
 }
 

@@ -69,6 +69,7 @@ var commands = []command{
 		more: "It searches the latest 10,000 unless -limit is higher; replay and discard search a\nmillion. With -json, a row that is no valid event has a null Event, and the cause in\nErr."},
 	{name: "retrying", does: "events and steps that wait for a retry, with their errors", flags: eventFilters + " by limit", run: retrying,
 		more: "It searches 10,000 due events per definition, unless -limit is higher."},
+	{name: "outbox", args: "[TARGET]", does: "the messages that wait for Relay, oldest first", flags: "execution limit", max: 1, run: outbox},
 	{name: "steps", does: "the current steps of workflow runs, and the time spent there", flags: "definition limit", run: showList(oncall.Steps),
 		more: "Retrying and hung runs are always found. If there are many other runs, including parked\n" +
 			"ones, it counts a sample: the runs that have been idle longest, and the most recently\n" +
@@ -106,6 +107,8 @@ var commands = []command{
 		more: "The step may be in backoff, or have parked or failed its run. Steps that have\nsucceeded do not run again. A run that was compensated cannot be retried."},
 	{name: "discard", args: "[SEQ...]", does: "delete parked events, or any waiting event by its sequence number", flags: eventFilters + " all rate retrying raw yes", max: many, writes: true, run: discard,
 		more: "It fails if a sequence number is not found."},
+	{name: "discard-message", args: "SEQ", does: "delete a message of the outbox", flags: "yes", min: 1, max: 1, writes: true, run: discardMessage,
+		more: "The later messages of its record then follow. A delivery that is under way is not stopped."},
 	{name: "cancel", args: "[ID...]", does: "cancel jobs, runs or other executions, and their children", flags: changeFilters + " rate raw yes", max: many, writes: true, run: each(fleet.ActionCancel, "Asked to end")},
 	{name: "terminate", args: "[ID...]", does: "end executions immediately, without cleanup or compensation", flags: changeFilters + " rate raw yes", max: many, writes: true, run: each(fleet.ActionTerminate, "Terminated"),
 		more: "By id, it also ends an execution during its first event, or one whose JSON is broken."},

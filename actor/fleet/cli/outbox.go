@@ -8,13 +8,6 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/tables"
 )
 
-func init() {
-	commands = append(commands,
-		command{name: "outbox", args: "[TARGET]", does: "the messages that wait for Relay, oldest first", flags: "execution limit", max: 1, run: outbox},
-		command{name: "discard-message", args: "SEQ", does: "delete a message of the outbox", flags: "yes", min: 1, max: 1, writes: true, run: discardMessage,
-			more: "The later messages of its record then follow. A delivery that is under way is not stopped."})
-}
-
 // outboxPage is how many messages one request lists.
 const outboxPage = 100
 

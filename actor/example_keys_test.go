@@ -67,7 +67,7 @@ func ExampleRecords_Where() {
 	}
 
 	q := orders.Where(byCustomer, "ann") // Ann's orders, newest first
-	q.From, q.Before = march, april      // march <= placed < april
+	q.From, q.Before = march, april      // march <= placed < april; nil is no bound
 	q.Limit, q.Cursor = 20, cursor       // the previous page's Next, or ""
 	page, err := orders.List(ctx, q).Await(ctx)
 	if err != nil {

@@ -45,7 +45,8 @@ import (
 // number of processes may call it at once. After an interruption, lookups fail until a later call has succeeded.
 //
 // The error is [store.ErrSchema], and names a command to run, if the role may not create the tables and triggers. The same
-// holds if PostgreSQL does not grant a brief lock on the executions within five seconds.
+// holds if PostgreSQL does not grant a brief lock on the executions within five seconds, or if the key is declared with
+// other kinds of fields than T has.
 func (r *Records[T]) EnsureIndex(ctx context.Context, key string) error {
 	return r.set.ensure(ctx, key, false /* isUnique */)
 }
@@ -119,13 +120,17 @@ func (rs *recordSet) ensure(ctx context.Context, key string, isUnique bool) erro
 	if isUnique {
 		flag = "-unique"
 	}
-	request := keys.Request{Field: field, IsUnique: isUnique, RefusesGaps: isUnique && typed.FillsGaps(), Command: "quorate migrate " + flag + " " + field.Argument()}
+	command := "quorate migrate " + flag + " " + field.Argument()
+	request := keys.Request{Field: field, IsUnique: isUnique, RefusesGaps: isUnique && typed.FillsGaps(), KnowsKinds: true, Command: command}
 	err = keys.Declare(ctx, rs.s.st.Engine(), request)
 	for rs.deleteExpiredDuplicate(ctx, err) {
 		err = keys.Declare(ctx, rs.s.st.Engine(), request)
 	}
 	if _, isDuplicate := errors.AsType[*keys.DuplicateError](err); isDuplicate {
 		err = fmt.Errorf("%w: %w", &store.TakenError{Field: field.Text()}, err)
+	}
+	if err != nil && ctx.Err() != nil {
+		err = fmt.Errorf("%w; the first call reads all records, so give it more time, or first run %q", err, command)
 	}
 	if err != nil {
 		return fmt.Errorf("declare the key %s:%s: %w", rs.definition, field.Text(), err)

@@ -320,8 +320,8 @@ func (c queriesCase) compareRandomQuery(k issueKey, records []Record[issue]) {
 		q.From = open[0].of(randomIssue(r))[0]
 		keep(open[0], func(v any) bool { return open[0].compare(v, q.From) >= 0 })
 	}
-	if len(open) > 0 && r.IntN(2) == 0 {
-		q.Before = open[0].of(randomIssue(r))[0]
+	if bound := randomIssue(r); len(open) > 0 && r.IntN(2) == 0 && !bound.Created.IsZero() {
+		q.Before = open[0].of(bound)[0]
 		keep(open[0], func(v any) bool { return open[0].compare(v, q.Before) < 0 })
 	}
 	sign := map[bool]int{false: 1, true: -1}

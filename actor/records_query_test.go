@@ -27,6 +27,7 @@ func TestQueriesOnEachEngine(t *testing.T) {
 		"values":      withIssues(queriesCase.valuesConvertWithoutLoss),
 		"invalid":     withIssues(queriesCase.invalidQueriesAreRefused),
 		"misfits":     withIssues(queriesCase.unstorableKeysAreRefused),
+		"other kinds": withIssues(queriesCase.aKeyHasOneSetOfKinds),
 		"combined":    withIssues(queriesCase.noFilterIsDropped),
 		"reverse":     withIssues(queriesCase.listsByIDTurnAround),
 		"remove all":  withIssues(queriesCase.removeAllChecksEachRecord),
@@ -186,6 +187,7 @@ func (c queriesCase) invalidQueriesAreRefused() {
 		with(where(byDate, "p"), func(q *store.ListQuery) { q.NewestFirst = true }),
 		with(where(byDate, "p"), func(q *store.ListQuery) { q.Cursor = "malformed" }),
 		with(where(byDate, "p"), func(q *store.ListQuery) { q.Labels[0].Value = "p" }),
+		with(where(byDate, "p"), func(q *store.ListQuery) { q.Before = time.Time{} }),
 		{NewestFirst: true, Reverse: true},
 	} {
 		_, listErr := c.issues.List(c.Context(), q).Await(c.Context())
@@ -228,6 +230,19 @@ func (c queriesCase) unstorableKeysAreRefused() {
 	wantErr(c, c.put("more", more), store.ErrTooLarge)
 	c.must(c.exec(insertForeign, c.id("broken"), c.definition, `{"context`))
 	c.must(c.exec(insertForeign, c.id("text"), c.definition, `{"context":"{no"}`))
+}
+
+func (c queriesCase) aKeyHasOneSetOfKinds() {
+	type retyped struct {
+		Project string `json:"project"`
+		Created string `json:"created"`
+	}
+	c.declare("project, created", "created")
+	for key, stored := range map[string]string{"project, created": "project text, created time", "created": "created time"} {
+		err := RecordsOf[retyped](c.s, c.definition).EnsureIndex(c.Context(), key)
+		c.wantIs(err, store.ErrSchema)
+		c.wantNamed(err, "-drop-key '"+c.definition+":"+stored+"'")
+	}
 }
 
 func (c queriesCase) noFilterIsDropped() {

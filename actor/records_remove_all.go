@@ -11,8 +11,8 @@ import (
 )
 
 // RemoveAll removes each record that q selects at the moment of its removal, as [Records.Remove] does, and returns how many
-// it has removed. It works in pages, so it is not atomic. After an error, call it again to remove the rest. It may miss a
-// record that is created or changed while it runs.
+// it has removed. It works in pages, so it is not atomic. After an error, further removals may still take effect, and
+// are not counted. Call it again to remove the rest. It may miss a record that is created or changed while it runs.
 //
 // RemoveAll fails with [store.ErrInvalid] if q has no filter, and so selects all records. The same holds if q has a Limit or
 // a Cursor.

@@ -22,6 +22,9 @@ type Counter struct{ Last int }
 
 const paymentTerm = 30 * 24 * time.Hour
 
+// byCustomer is the key for a customer's invoices, the latest first.
+const byCustomer = "Customer, Number desc"
+
 type service struct {
 	store    *actor.Store
 	invoices *actor.Records[Invoice]
@@ -38,7 +41,11 @@ func newService(f *fleet.Fleet) *service {
 	}
 }
 
-// create stores an invoice together with its label, its timer and the job that mails it. It returns the invoice's id.
+func (s *service) declareKeys(ctx context.Context) error {
+	return s.invoices.EnsureIndex(ctx, byCustomer)
+}
+
+// create stores an invoice together with its timer and the job that mails it. It returns the invoice's id.
 func (s *service) create(ctx context.Context, customer string, total int) (string, error) {
 	// The counter is another record, so a failure after this commit leaves a gap in the numbers.
 	counter, err := s.counters.Upsert(ctx, "invoice-numbers", func(c *Counter, _ *store.Commit) error {
@@ -54,7 +61,6 @@ func (s *service) create(ctx context.Context, customer string, total int) (strin
 	if err != nil {
 		return "", err
 	}
-	commit.Labels = []store.Label{{Name: "invoice-customer", Value: customer}}
 	commit.Timers = []store.TimerOp{store.Schedule("due", time.Now().Add(paymentTerm))}
 
 	if _, err := s.mail.EnqueueIn(commit, invoice); err != nil {
@@ -117,8 +123,7 @@ func (s *service) sendReminders(ctx context.Context, send func(context.Context, 
 // invoicesOf returns all invoices of a customer.
 func (s *service) invoicesOf(ctx context.Context, customer string) ([]actor.Record[Invoice], error) {
 	found := []actor.Record[Invoice]{}
-	query := store.ListQuery{Labels: []store.Label{{Name: "invoice-customer", Value: customer}}}
-	for record, err := range s.invoices.All(ctx, query) {
+	for record, err := range s.invoices.All(ctx, s.invoices.Where(byCustomer, customer)) {
 		if errors.Is(err, store.ErrInvalidData) { // Only this record does not fit the type.
 			log.Print(err)
 			continue

@@ -47,6 +47,9 @@ func run(ctx context.Context) error {
 		return struct{}{}, nil
 	})
 	s := newService(f)
+	if err := s.declareKeys(ctx); err != nil {
+		return err
+	}
 
 	server := &http.Server{Addr: "localhost:8080", Handler: s.routes()}
 	group, ctx := errgroup.WithContext(ctx)

@@ -98,6 +98,7 @@ func call(s *service, method, path, ifMatch, body string) *httptest.ResponseReco
 func TestConcurrentInvoicesGetDistinctNumbers(t *testing.T) {
 	fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {
 		s := newService(f.Fleet)
+		must(0, s.declareKeys(t.Context()))
 		var clients sync.WaitGroup
 		for client := range 16 {
 			clients.Go(func() {
@@ -151,9 +152,10 @@ func TestOneEditWinsPerETag(t *testing.T) {
 func TestTheListPassesAnInvoiceThatDoesNotDecode(t *testing.T) {
 	fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {
 		ctx, s := t.Context(), newService(f.Fleet)
+		must(0, s.declareKeys(ctx))
 		broken, whole := must(s.create(ctx, "ann", 1)), must(s.create(ctx, "ann", 2))
 		x := must(f.Store().Load(ctx, broken).Await(ctx))
-		x.Context = must(store.ParseObject(`{"Total":"one"}`))
+		x.Context = must(store.ParseObject(`{"Customer":"ann","Number":9,"Total":"one"}`))
 		must(f.Store().Save(ctx, x).Await(ctx))
 		if found := must(s.invoicesOf(ctx, "ann")); len(found) != 1 || found[0].ID != whole {
 			t.Errorf("got %+v", found)

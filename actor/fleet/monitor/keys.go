@@ -141,7 +141,8 @@ func (r *request) filtersFor(text string) ([]oncall.KeyFilter, error) {
 	ready, err := oncall.ReadyKeys(r.Context(), r.h.fleet.Store().Sync().Engine())
 	var unique, others []oncall.KeyFilter
 	for _, d := range ready {
-		if f := oncall.FilterBy(d.Field, text); d.IsUnique {
+		f := oncall.FilterBy(d.Field, text)
+		if d.IsUnique {
 			unique = append(unique, f)
 		} else {
 			others = append(others, f)

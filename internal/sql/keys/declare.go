@@ -69,6 +69,8 @@ type Request struct {
 	IsUnique bool
 	// RefusesGaps makes a record without the key's last field a violation: see [Typed.FillsGaps].
 	RefusesGaps bool
+	// KnowsKinds makes it a violation if the key is also declared with other kinds, which could refuse the program's writes.
+	KnowsKinds bool
 	// Command is [declared.Change.Command].
 	Command string
 	// Progress, if set, gets the number of records that have their keys, after each page.
@@ -78,6 +80,12 @@ type Request struct {
 // isServedBy reports whether a declaration would serve the request once it is checked. A unique key is also an index.
 func (r Request) isServedBy(d Declaration) bool {
 	return d.Field == r.Field && d.IsReady && (d.IsUnique || !r.IsUnique)
+}
+
+// isContradictedBy ignores plain keys, which take a value of any kind.
+func (r Request) isContradictedBy(d Declaration) bool {
+	isSameKey := d.Field.Definition == r.Field.Definition && d.Field.Text() == r.Field.Text()
+	return r.KnowsKinds && isSameKey && d.Field.Form() == Sorted && d.Field != r.Field
 }
 
 // Declare makes the database keep the keys of a field, and returns when all records have theirs. It only reads if that is
@@ -94,6 +102,10 @@ func Declare(ctx context.Context, eng engine.Engine, r Request) error {
 		all, err := Declarations(ctx, eng)
 		if err != nil {
 			return err
+		}
+		if at := slices.IndexFunc(all, r.isContradictedBy); at >= 0 {
+			const format = `%w: the key is declared as %q, but the type has other kinds; first run "quorate migrate -drop-key %s"`
+			return fmt.Errorf(format, engine.ErrSchema, all[at].Field.Name, all[at].Field.Argument())
 		}
 		if at := slices.IndexFunc(all, r.isServedBy); at >= 0 {
 			if d := all[at]; d.IsChecked && !(d.hasGaps && r.RefusesGaps) {
@@ -140,7 +152,7 @@ func (r Request) build(ctx context.Context, eng engine.Engine) error {
 		return err
 	}
 	f := filling{Request: r, eng: eng, name: all[at].name}
-	violation, err := f.run(ctx, !all[at].IsReady)
+	violation, err := f.run(ctx)
 	if err != nil {
 		return err
 	}

@@ -34,11 +34,11 @@ type filling struct {
 }
 
 // run stops at a record that violates the declaration. It also stops once the declaration is gone, or another process has
-// checked it. Unless it is new, a page is written only if it turns out to need that.
-func (f *filling) run(ctx context.Context, isNew bool) (violation, err error) {
+// checked it. It only reads until a record lacks its keys, so it soon passes what an interrupted run has done.
+func (f *filling) run(ctx context.Context) (violation, err error) {
 	sql := fillSQL{f.Field.Form(), f.eng.Traits().Dialect}
 	var pages pace
-	found := finding{lacksKeys: isNew}
+	var found finding
 	for {
 		if found.lacksKeys || found.hasStaleKeys {
 			if err := pages.writePage(ctx, f.eng, f.repairs(sql, found)...); err != nil {
@@ -62,7 +62,7 @@ func (f *filling) run(ctx context.Context, isNew bool) (violation, err error) {
 		if found == (finding{}) && len(rows) < pageSize {
 			return nil, nil
 		}
-		found.lacksKeys = found.lacksKeys || isNew
+		found.lacksKeys = found.lacksKeys || pages.isProductive // The next page probably needs its keys too.
 	}
 }
 

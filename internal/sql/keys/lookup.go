@@ -100,7 +100,7 @@ func (l Lookup) prefixes() ([]string, error) {
 	for i, forms := range l.Values {
 		var fits bool
 		if all, fits = s.extend(all, i, forms); !fits {
-			return nil, invalidKey("key", declared.Misfit)
+			return nil, refuseKey(s.Text(), fmt.Sprintf("needs a %s for the field %q", s[i].Kind, s[i].Name))
 		}
 		if s[i].Kind == Text {
 			size += len(textOf(forms[0]))

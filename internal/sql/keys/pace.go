@@ -25,6 +25,8 @@ type pace struct {
 	// last is when the latest page was sent. It stays zero until a page changes a row, so that a call that was
 	// interrupted soon gets back to where it was.
 	last time.Time
+	// isProductive tells that the latest page has changed a row.
+	isProductive bool
 }
 
 // writePage waits until a page is due, and then writes it. The first statement changes the page's keys.
@@ -36,7 +38,8 @@ func (p *pace) writePage(ctx context.Context, eng engine.Engine, stmts ...engine
 	}
 	sent := time.Now()
 	results, err := write(ctx, eng, stmts...)
-	if err == nil && (results[0].RowsAffected > 0 || !p.last.IsZero()) {
+	p.isProductive = err == nil && results[0].RowsAffected > 0
+	if p.isProductive || !p.last.IsZero() {
 		p.last = sent
 	}
 	return err

@@ -52,7 +52,7 @@ func invalidKey(what string, v declared.Verdict) *engine.InvalidError {
 		declared.TooLong:         fmt.Sprintf("is longer than %d bytes", declared.MaxKeySize),
 		declared.HasNUL:          "contains a NUL character",
 		declared.TooManyElements: fmt.Sprintf("has a slice of more than %d elements", declared.MaxElements),
-		declared.Misfit:          "has a value of another kind than the key declares",
+		declared.Misfit:          `has a value of another kind than the key declares; if the field's type has changed, drop the key with "quorate migrate -drop-key"`,
 	}[v]
 	return &engine.InvalidError{Field: what, Reason: reason, TooLarge: v == declared.TooLong || v == declared.TooManyElements}
 }

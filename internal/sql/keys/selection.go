@@ -122,6 +122,9 @@ func (s *Selection) bound(name string, value any, isLeast bool) error {
 	if b.kind != p.Kind || len(b.json) > 8*declared.MaxKeySize {
 		return &engine.InvalidError{Field: name, Reason: fmt.Sprintf("is not a valid %s, as the field %q needs", p.Kind, p.Name)}
 	}
+	if !isLeast && b == Freeze(time.Time{}) { // Other filters take it for no bound, which would let a removal reach all records.
+		return &engine.InvalidError{Field: name, Reason: "is the zero time, which selects nothing; for no bound, leave it nil"}
+	}
 	encoded, _ := s.spec.encode(s.Given, b.json)
 	isInverted := s.spec.opposesIndex(s.Given)
 	if isInverted {

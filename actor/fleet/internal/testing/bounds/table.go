@@ -26,7 +26,7 @@ func table(n int) []bound {
 
 func commits() []bound {
 	return slices.Concat(
-		byKey(0, "load", "load for event", "is processed", "look", "need", "deleted", "undeleted", "replies", "unreadable execution", "SELECT quorate_schema", "SELECT quorate_migrations"),
+		byKey(0, "load", "load for event", "is processed", "look", "need", "deleted", "replies", "unreadable execution", "SELECT quorate_schema", "SELECT quorate_migrations"),
 		byKey(1, "create", "relist", "emit", "processed", "schedule", "cancel", "fire", "spawn", "trace", "trim", "label", "journal", "reply",
 			"stop", "sent", "defer", "mark event", "checkpoint", "ack outbox", "ack spawns", "delete timer", "child"),
 		byKey(4, "free key"),

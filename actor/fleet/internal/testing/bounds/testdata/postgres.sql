@@ -211,6 +211,9 @@ CREATE INDEX IF NOT EXISTS quorate_replies_expires ON quorate_replies(expires);
 CREATE INDEX IF NOT EXISTS quorate_schema_v8 ON quorate_schema(version);
 
 -- schema
+CREATE INDEX IF NOT EXISTS quorate_sorted_keys_value ON quorate_sorted_keys(name,value,execution_id);
+
+-- schema
 CREATE INDEX IF NOT EXISTS quorate_streams_parent ON quorate_streams(parent,execution_id) WHERE parent IS NOT NULL;
 
 -- schema
@@ -1595,6 +1598,9 @@ CREATE TABLE IF NOT EXISTS quorate_keys(
 CREATE TABLE IF NOT EXISTS quorate_keys_changed(id BIGINT NOT NULL PRIMARY KEY);
 
 -- schema
+CREATE TABLE IF NOT EXISTS quorate_keys_checked(name TEXT COLLATE "C" NOT NULL PRIMARY KEY,has_gaps BIGINT NOT NULL);
+
+-- schema
 CREATE TABLE IF NOT EXISTS quorate_labels(
   execution_id text COLLATE "C" NOT NULL,name text COLLATE "C" NOT NULL,value text COLLATE "C" NOT NULL,
     PRIMARY KEY(execution_id,name)
@@ -1693,6 +1699,19 @@ CREATE TABLE IF NOT EXISTS quorate_schema(id bigint NOT NULL PRIMARY KEY CHECK(i
 CREATE TABLE IF NOT EXISTS quorate_sent(token text COLLATE "C" NOT NULL PRIMARY KEY,tx xid8 NOT NULL DEFAULT pg_current_xact_id());
 
 -- schema
+CREATE TABLE IF NOT EXISTS quorate_sorted_fields(
+  definition_id TEXT COLLATE "C" NOT NULL,field TEXT COLLATE "C" NOT NULL,is_unique BIGINT NOT NULL,
+    name TEXT COLLATE "C" NOT NULL UNIQUE,ready BIGINT NOT NULL,steps TEXT COLLATE "C" NOT NULL,
+    PRIMARY KEY(definition_id,field,is_unique)
+);
+
+-- schema
+CREATE TABLE IF NOT EXISTS quorate_sorted_keys(
+  execution_id TEXT COLLATE "C" NOT NULL,name TEXT COLLATE "C" NOT NULL,value TEXT COLLATE "C" NOT NULL,is_unique BIGINT NOT NULL,
+    PRIMARY KEY(execution_id,name,value)
+);
+
+-- schema
 CREATE TABLE IF NOT EXISTS quorate_streams(
   execution_id text COLLATE "C" NOT NULL,place bigint NOT NULL,next_place bigint NOT NULL,scope bigint NOT NULL,
     token text COLLATE "C" NOT NULL,parent text COLLATE "C",entry text COLLATE "C" NOT NULL,PRIMARY KEY(execution_id,place)
@@ -1766,10 +1785,16 @@ CREATE TABLE IF NOT EXISTS trace(
 CREATE UNIQUE INDEX IF NOT EXISTS quorate_keys_unique ON quorate_keys(value,name) WHERE name>='u';
 
 -- schema
+CREATE UNIQUE INDEX IF NOT EXISTS quorate_sorted_keys_unique ON quorate_sorted_keys(value,name) WHERE is_unique=1;
+
+-- schema
 CREATE UNIQUE INDEX IF NOT EXISTS quorate_ws_events_id ON quorate_ws_events(tenant_id,workspace_id,event_id);
 
 -- schema
 DELETE FROM quorate_migrations WHERE component='keys';
+
+-- schema
+DELETE FROM quorate_migrations WHERE component='sorted_keys';
 
 -- schema
 DELETE FROM quorate_migrations WHERE component='watch';
@@ -1781,6 +1806,14 @@ DO $$BEGIN LOCK TABLE executions IN SHARE MODE; END$$;
 DO $$DECLARE unwanted record;
 BEGIN
 	FOR unwanted IN SELECT DISTINCT g.target,g.role FROM (SELECT o.*,a.grantee,a.privilege_type AS privilege,CASE WHEN a.grantee=0 THEN 'PUBLIC' ELSE a.grantee::regrole::text END AS role FROM (SELECT relname::text AS name,'TABLE '||oid::regclass AS target,relnamespace AS home,relowner AS owner,coalesce(relacl,acldefault('r',relowner)) AS acl,NOT EXISTS(SELECT 1 FROM pg_options_to_table(reloptions) WHERE CASE WHEN option_name='security_invoker' THEN option_value::boolean END) AS as_owner FROM pg_class WHERE relname=ANY('{quorate_keys,quorate_keys_changed,quorate_fields}'::name[]) AND relkind IN ('r','p','v') AND pg_table_is_visible(oid) UNION ALL SELECT proname::text,'FUNCTION '||oid::regprocedure,pronamespace,proowner,coalesce(proacl,acldefault('f',proowner)),true FROM pg_proc WHERE proname=ANY('{quorate_keys,quorate_keys_changed,quorate_fields}'::name[]) AND prosecdef AND pg_function_is_visible(oid)) o,aclexplode(o.acl) a) g WHERE g.grantee<>g.owner AND EXISTS(SELECT 1 FROM pg_class t WHERE t.oid IN (to_regclass('executions'),to_regclass('quorate_inbox')) AND CASE WHEN has_table_privilege(g.grantee,t.oid,'SELECT') THEN t.relrowsecurity AND NOT EXISTS(SELECT 1 FROM pg_roles r WHERE r.oid=g.grantee AND (r.rolbypassrls OR pg_has_role(r.oid,t.relowner,'USAGE'))) AND NOT EXISTS(SELECT 1 FROM pg_policy y WHERE y.polrelid=t.oid AND y.polpermissive AND y.polcmd IN ('*','r') AND EXISTS(SELECT 1 FROM unnest(y.polroles) named WHERE CASE WHEN named=0 THEN true WHEN g.grantee<>0 THEN pg_has_role(g.grantee,named,'USAGE') END) AND true) ELSE EXISTS(SELECT 1 FROM pg_default_acl d,aclexplode(d.defaclacl) n WHERE d.defaclobjtype='r' AND d.defaclrole=g.owner AND d.defaclnamespace IN (0,g.home) AND n.grantee=g.grantee AND n.privilege_type='SELECT') END) LOOP
+		EXECUTE format('REVOKE ALL ON %s FROM %s',unwanted.target,unwanted.role);
+	END LOOP;
+END$$;
+
+-- schema
+DO $$DECLARE unwanted record;
+BEGIN
+	FOR unwanted IN SELECT DISTINCT g.target,g.role FROM (SELECT o.*,a.grantee,a.privilege_type AS privilege,CASE WHEN a.grantee=0 THEN 'PUBLIC' ELSE a.grantee::regrole::text END AS role FROM (SELECT relname::text AS name,'TABLE '||oid::regclass AS target,relnamespace AS home,relowner AS owner,coalesce(relacl,acldefault('r',relowner)) AS acl,NOT EXISTS(SELECT 1 FROM pg_options_to_table(reloptions) WHERE CASE WHEN option_name='security_invoker' THEN option_value::boolean END) AS as_owner FROM pg_class WHERE relname=ANY('{quorate_sorted_keys,quorate_sorted_fields,quorate_keys_checked}'::name[]) AND relkind IN ('r','p','v') AND pg_table_is_visible(oid) UNION ALL SELECT proname::text,'FUNCTION '||oid::regprocedure,pronamespace,proowner,coalesce(proacl,acldefault('f',proowner)),true FROM pg_proc WHERE proname=ANY('{quorate_sorted_keys,quorate_sorted_fields,quorate_keys_checked}'::name[]) AND prosecdef AND pg_function_is_visible(oid)) o,aclexplode(o.acl) a) g WHERE g.grantee<>g.owner AND EXISTS(SELECT 1 FROM pg_class t WHERE t.oid IN (to_regclass('executions'),to_regclass('quorate_inbox')) AND CASE WHEN has_table_privilege(g.grantee,t.oid,'SELECT') THEN t.relrowsecurity AND NOT EXISTS(SELECT 1 FROM pg_roles r WHERE r.oid=g.grantee AND (r.rolbypassrls OR pg_has_role(r.oid,t.relowner,'USAGE'))) AND NOT EXISTS(SELECT 1 FROM pg_policy y WHERE y.polrelid=t.oid AND y.polpermissive AND y.polcmd IN ('*','r') AND EXISTS(SELECT 1 FROM unnest(y.polroles) named WHERE CASE WHEN named=0 THEN true WHEN g.grantee<>0 THEN pg_has_role(g.grantee,named,'USAGE') END) AND true) ELSE EXISTS(SELECT 1 FROM pg_default_acl d,aclexplode(d.defaclacl) n WHERE d.defaclobjtype='r' AND d.defaclrole=g.owner AND d.defaclnamespace IN (0,g.home) AND n.grantee=g.grantee AND n.privilege_type='SELECT') END) LOOP
 		EXECUTE format('REVOKE ALL ON %s FROM %s',unwanted.target,unwanted.role);
 	END LOOP;
 END$$;
@@ -1828,8 +1861,32 @@ END$$;
 -- schema
 DO $$DECLARE wanted record;
 BEGIN
+	FOR wanted IN SELECT g.privilege,g.role FROM (SELECT o.*,a.grantee,a.privilege_type AS privilege,CASE WHEN a.grantee=0 THEN 'PUBLIC' ELSE a.grantee::regrole::text END AS role FROM (SELECT relname::text AS name,'TABLE '||oid::regclass AS target,relnamespace AS home,relowner AS owner,coalesce(relacl,acldefault('r',relowner)) AS acl,NOT EXISTS(SELECT 1 FROM pg_options_to_table(reloptions) WHERE CASE WHEN option_name='security_invoker' THEN option_value::boolean END) AS as_owner FROM pg_class WHERE relname=ANY('{executions}'::name[]) AND relkind IN ('r','p','v') AND pg_table_is_visible(oid) UNION ALL SELECT proname::text,'FUNCTION '||oid::regprocedure,pronamespace,proowner,coalesce(proacl,acldefault('f',proowner)),true FROM pg_proc WHERE proname=ANY('{executions}'::name[]) AND prosecdef AND pg_function_is_visible(oid)) o,aclexplode(o.acl) a) g WHERE g.privilege IN ('SELECT','INSERT','UPDATE','DELETE') AND g.grantee<>(SELECT relowner FROM pg_class WHERE oid='quorate_keys_checked'::regclass) AND EXISTS(SELECT 1 FROM pg_class t WHERE t.oid='executions'::regclass AND (NOT t.relrowsecurity OR EXISTS(SELECT 1 FROM pg_roles r WHERE r.oid=g.grantee AND (r.rolbypassrls OR pg_has_role(r.oid,t.relowner,'USAGE'))) OR EXISTS(SELECT 1 FROM pg_policy y WHERE y.polrelid=t.oid AND EXISTS(SELECT 1 FROM unnest(y.polroles) named WHERE CASE WHEN named=0 THEN true WHEN g.grantee<>0 THEN pg_has_role(g.grantee,named,'USAGE') END) AND y.polpermissive AND y.polcmd='*' AND (pg_get_expr(y.polqual,y.polrelid)='true' OR regexp_replace(regexp_replace(pg_get_expr(y.polqual,y.polrelid),'''(?:[^'']|'''')*''','#','g'),'::name|::text|[][() ]','','g')~'^((CURRENT_USER|CURRENT_ROLE|SESSION_USER|USER)=(#|ANYARRAY#(,#)*)|#=(CURRENT_USER|CURRENT_ROLE|SESSION_USER|USER))(OR((CURRENT_USER|CURRENT_ROLE|SESSION_USER|USER)=(#|ANYARRAY#(,#)*)|#=(CURRENT_USER|CURRENT_ROLE|SESSION_USER|USER)))*$' AND ARRAY[quote_literal(pg_get_userbyid(g.grantee))] IN (SELECT regexp_matches(pg_get_expr(y.polqual,y.polrelid),'''(?:[^'']|'''')*''','g')))) AND NOT EXISTS(SELECT 1 FROM pg_policy y WHERE y.polrelid=t.oid AND EXISTS(SELECT 1 FROM unnest(y.polroles) named WHERE CASE WHEN named=0 THEN true WHEN g.grantee<>0 THEN pg_has_role(g.grantee,named,'USAGE') END) AND NOT y.polpermissive))) LOOP
+		EXECUTE format('GRANT %s ON quorate_keys_checked TO %s',wanted.privilege,wanted.role);
+	END LOOP;
+END$$;
+
+-- schema
+DO $$DECLARE wanted record;
+BEGIN
 	FOR wanted IN SELECT g.privilege,g.role FROM (SELECT o.*,a.grantee,a.privilege_type AS privilege,CASE WHEN a.grantee=0 THEN 'PUBLIC' ELSE a.grantee::regrole::text END AS role FROM (SELECT relname::text AS name,'TABLE '||oid::regclass AS target,relnamespace AS home,relowner AS owner,coalesce(relacl,acldefault('r',relowner)) AS acl,NOT EXISTS(SELECT 1 FROM pg_options_to_table(reloptions) WHERE CASE WHEN option_name='security_invoker' THEN option_value::boolean END) AS as_owner FROM pg_class WHERE relname=ANY('{executions}'::name[]) AND relkind IN ('r','p','v') AND pg_table_is_visible(oid) UNION ALL SELECT proname::text,'FUNCTION '||oid::regprocedure,pronamespace,proowner,coalesce(proacl,acldefault('f',proowner)),true FROM pg_proc WHERE proname=ANY('{executions}'::name[]) AND prosecdef AND pg_function_is_visible(oid)) o,aclexplode(o.acl) a) g WHERE g.privilege IN ('SELECT','INSERT','UPDATE','DELETE') AND g.grantee<>(SELECT relowner FROM pg_class WHERE oid='quorate_marks'::regclass) AND EXISTS(SELECT 1 FROM pg_class t WHERE t.oid='executions'::regclass AND (NOT t.relrowsecurity OR EXISTS(SELECT 1 FROM pg_roles r WHERE r.oid=g.grantee AND (r.rolbypassrls OR pg_has_role(r.oid,t.relowner,'USAGE'))) OR EXISTS(SELECT 1 FROM pg_policy y WHERE y.polrelid=t.oid AND EXISTS(SELECT 1 FROM unnest(y.polroles) named WHERE CASE WHEN named=0 THEN true WHEN g.grantee<>0 THEN pg_has_role(g.grantee,named,'USAGE') END) AND y.polpermissive AND y.polcmd='*' AND (pg_get_expr(y.polqual,y.polrelid)='true' OR regexp_replace(regexp_replace(pg_get_expr(y.polqual,y.polrelid),'''(?:[^'']|'''')*''','#','g'),'::name|::text|[][() ]','','g')~'^((CURRENT_USER|CURRENT_ROLE|SESSION_USER|USER)=(#|ANYARRAY#(,#)*)|#=(CURRENT_USER|CURRENT_ROLE|SESSION_USER|USER))(OR((CURRENT_USER|CURRENT_ROLE|SESSION_USER|USER)=(#|ANYARRAY#(,#)*)|#=(CURRENT_USER|CURRENT_ROLE|SESSION_USER|USER)))*$' AND ARRAY[quote_literal(pg_get_userbyid(g.grantee))] IN (SELECT regexp_matches(pg_get_expr(y.polqual,y.polrelid),'''(?:[^'']|'''')*''','g')))) AND NOT EXISTS(SELECT 1 FROM pg_policy y WHERE y.polrelid=t.oid AND EXISTS(SELECT 1 FROM unnest(y.polroles) named WHERE CASE WHEN named=0 THEN true WHEN g.grantee<>0 THEN pg_has_role(g.grantee,named,'USAGE') END) AND NOT y.polpermissive))) LOOP
 		EXECUTE format('GRANT %s ON quorate_marks TO %s',wanted.privilege,wanted.role);
+	END LOOP;
+END$$;
+
+-- schema
+DO $$DECLARE wanted record;
+BEGIN
+	FOR wanted IN SELECT g.privilege,g.role FROM (SELECT o.*,a.grantee,a.privilege_type AS privilege,CASE WHEN a.grantee=0 THEN 'PUBLIC' ELSE a.grantee::regrole::text END AS role FROM (SELECT relname::text AS name,'TABLE '||oid::regclass AS target,relnamespace AS home,relowner AS owner,coalesce(relacl,acldefault('r',relowner)) AS acl,NOT EXISTS(SELECT 1 FROM pg_options_to_table(reloptions) WHERE CASE WHEN option_name='security_invoker' THEN option_value::boolean END) AS as_owner FROM pg_class WHERE relname=ANY('{executions}'::name[]) AND relkind IN ('r','p','v') AND pg_table_is_visible(oid) UNION ALL SELECT proname::text,'FUNCTION '||oid::regprocedure,pronamespace,proowner,coalesce(proacl,acldefault('f',proowner)),true FROM pg_proc WHERE proname=ANY('{executions}'::name[]) AND prosecdef AND pg_function_is_visible(oid)) o,aclexplode(o.acl) a) g WHERE g.privilege IN ('SELECT','INSERT','UPDATE','DELETE') AND g.grantee<>(SELECT relowner FROM pg_class WHERE oid='quorate_sorted_fields'::regclass) AND EXISTS(SELECT 1 FROM pg_class t WHERE t.oid='executions'::regclass AND (NOT t.relrowsecurity OR EXISTS(SELECT 1 FROM pg_roles r WHERE r.oid=g.grantee AND (r.rolbypassrls OR pg_has_role(r.oid,t.relowner,'USAGE'))) OR EXISTS(SELECT 1 FROM pg_policy y WHERE y.polrelid=t.oid AND EXISTS(SELECT 1 FROM unnest(y.polroles) named WHERE CASE WHEN named=0 THEN true WHEN g.grantee<>0 THEN pg_has_role(g.grantee,named,'USAGE') END) AND y.polpermissive AND y.polcmd='*' AND (pg_get_expr(y.polqual,y.polrelid)='true' OR regexp_replace(regexp_replace(pg_get_expr(y.polqual,y.polrelid),'''(?:[^'']|'''')*''','#','g'),'::name|::text|[][() ]','','g')~'^((CURRENT_USER|CURRENT_ROLE|SESSION_USER|USER)=(#|ANYARRAY#(,#)*)|#=(CURRENT_USER|CURRENT_ROLE|SESSION_USER|USER))(OR((CURRENT_USER|CURRENT_ROLE|SESSION_USER|USER)=(#|ANYARRAY#(,#)*)|#=(CURRENT_USER|CURRENT_ROLE|SESSION_USER|USER)))*$' AND ARRAY[quote_literal(pg_get_userbyid(g.grantee))] IN (SELECT regexp_matches(pg_get_expr(y.polqual,y.polrelid),'''(?:[^'']|'''')*''','g')))) AND NOT EXISTS(SELECT 1 FROM pg_policy y WHERE y.polrelid=t.oid AND EXISTS(SELECT 1 FROM unnest(y.polroles) named WHERE CASE WHEN named=0 THEN true WHEN g.grantee<>0 THEN pg_has_role(g.grantee,named,'USAGE') END) AND NOT y.polpermissive))) LOOP
+		EXECUTE format('GRANT %s ON quorate_sorted_fields TO %s',wanted.privilege,wanted.role);
+	END LOOP;
+END$$;
+
+-- schema
+DO $$DECLARE wanted record;
+BEGIN
+	FOR wanted IN SELECT g.privilege,g.role FROM (SELECT o.*,a.grantee,a.privilege_type AS privilege,CASE WHEN a.grantee=0 THEN 'PUBLIC' ELSE a.grantee::regrole::text END AS role FROM (SELECT relname::text AS name,'TABLE '||oid::regclass AS target,relnamespace AS home,relowner AS owner,coalesce(relacl,acldefault('r',relowner)) AS acl,NOT EXISTS(SELECT 1 FROM pg_options_to_table(reloptions) WHERE CASE WHEN option_name='security_invoker' THEN option_value::boolean END) AS as_owner FROM pg_class WHERE relname=ANY('{executions}'::name[]) AND relkind IN ('r','p','v') AND pg_table_is_visible(oid) UNION ALL SELECT proname::text,'FUNCTION '||oid::regprocedure,pronamespace,proowner,coalesce(proacl,acldefault('f',proowner)),true FROM pg_proc WHERE proname=ANY('{executions}'::name[]) AND prosecdef AND pg_function_is_visible(oid)) o,aclexplode(o.acl) a) g WHERE g.privilege IN ('SELECT','INSERT','UPDATE','DELETE') AND g.grantee<>(SELECT relowner FROM pg_class WHERE oid='quorate_sorted_keys'::regclass) AND EXISTS(SELECT 1 FROM pg_class t WHERE t.oid='executions'::regclass AND (NOT t.relrowsecurity OR EXISTS(SELECT 1 FROM pg_roles r WHERE r.oid=g.grantee AND (r.rolbypassrls OR pg_has_role(r.oid,t.relowner,'USAGE'))) OR EXISTS(SELECT 1 FROM pg_policy y WHERE y.polrelid=t.oid AND EXISTS(SELECT 1 FROM unnest(y.polroles) named WHERE CASE WHEN named=0 THEN true WHEN g.grantee<>0 THEN pg_has_role(g.grantee,named,'USAGE') END) AND y.polpermissive AND y.polcmd='*' AND (pg_get_expr(y.polqual,y.polrelid)='true' OR regexp_replace(regexp_replace(pg_get_expr(y.polqual,y.polrelid),'''(?:[^'']|'''')*''','#','g'),'::name|::text|[][() ]','','g')~'^((CURRENT_USER|CURRENT_ROLE|SESSION_USER|USER)=(#|ANYARRAY#(,#)*)|#=(CURRENT_USER|CURRENT_ROLE|SESSION_USER|USER))(OR((CURRENT_USER|CURRENT_ROLE|SESSION_USER|USER)=(#|ANYARRAY#(,#)*)|#=(CURRENT_USER|CURRENT_ROLE|SESSION_USER|USER)))*$' AND ARRAY[quote_literal(pg_get_userbyid(g.grantee))] IN (SELECT regexp_matches(pg_get_expr(y.polqual,y.polrelid),'''(?:[^'']|'''')*''','g')))) AND NOT EXISTS(SELECT 1 FROM pg_policy y WHERE y.polrelid=t.oid AND EXISTS(SELECT 1 FROM unnest(y.polroles) named WHERE CASE WHEN named=0 THEN true WHEN g.grantee<>0 THEN pg_has_role(g.grantee,named,'USAGE') END) AND NOT y.polpermissive))) LOOP
+		EXECUTE format('GRANT %s ON quorate_sorted_keys TO %s',wanted.privilege,wanted.role);
 	END LOOP;
 END$$;
 
@@ -2073,8 +2130,9 @@ DO $do$DECLARE
 	is_new boolean:=to_regprocedure(signature) IS NULL;
 	holder regrole;
 BEGIN
-EXECUTE $$CREATE OR REPLACE FUNCTION quorate_set_keys() RETURNS trigger SET enable_seqscan=off LANGUAGE plpgsql SECURITY DEFINER SET search_path=pg_catalog,pg_temp AS $$||quote_literal(format(
-$$DECLARE context text; names text[]; fields text[]; keys text[];
+EXECUTE $$CREATE OR REPLACE FUNCTION quorate_set_keys() RETURNS trigger SET enable_seqscan=off SET jit=off SET row_security=off LANGUAGE plpgsql SECURITY DEFINER SET search_path=pg_catalog,pg_temp AS $$||quote_literal(format(
+$$DECLARE context json; document text; holder text; writer xid;
+	names text[]; fields text[]; keys text[]; verdicts int[]; uniques bool[]; wanted text[]; stored text[];
 BEGIN
 	IF TG_OP='TRUNCATE' THEN
 		DELETE FROM %2$s WHERE true;
@@ -2083,20 +2141,40 @@ BEGIN
 	IF current_setting('transaction_isolation')<>'read committed' THEN
 		INSERT INTO %3$s VALUES(1) ON CONFLICT DO NOTHING;
 	END IF;
-	context:=%5$s(NEW.data,'context');
-	SELECT array_agg(name),array_agg(field),array_agg(%5$s(context,field)) INTO names,fields,keys
-		FROM %1$s WHERE definition_id=NEW.definition_id COLLATE "C";
-	DELETE FROM %2$s WHERE execution_id=coalesce(OLD.id,NEW.id) COLLATE "C"
-		AND (OLD.id<>NEW.id OR value IS DISTINCT FROM keys[array_position(names,name)]);
+	IF TG_OP='DELETE' OR OLD.id<>NEW.id THEN
+		DELETE FROM %2$s WHERE execution_id=OLD.id COLLATE "C";
+	END IF;
+	IF TG_OP='DELETE' THEN
+		RETURN NULL;
+	END IF;
+	context:=CASE %6$s(NEW.data,'context') WHEN 'object' THEN %5$s(replace(replace(NEW.data,'\\','\u005c'),'\u0000','nul-5c1e7b0a93d4f268'),'context')::json END;
+	SELECT array_agg(name),array_agg(field),array_agg(value),array_agg(verdict),array_agg(is_unique),array_agg(is_unique||name||' '||value),
+		ARRAY(SELECT (name>='u')||name||' '||value FROM %2$s WHERE execution_id=NEW.id COLLATE "C")
+		INTO names,fields,keys,verdicts,uniques,wanted,stored
+		FROM (SELECT f.name,f.field AS field,k.value,k.verdict,f.is_unique=1 AND k.verdict=1 AS is_unique
+			FROM %1$s f CROSS JOIN LATERAL (SELECT v AS value,CASE WHEN strpos(v,'nul-5c1e7b0a93d4f268')>0 THEN 3 WHEN octet_length(v)>1024 THEN 2 ELSE 1 END AS verdict FROM (SELECT (SELECT nullif(m.value,'') FROM json_each_text(context) WITH ORDINALITY m WHERE lower(m.key COLLATE "C")=lower(f.field COLLATE "C") AND m.value IS NOT NULL ORDER BY m.ordinality DESC LIMIT 1) AS v OFFSET 0) p WHERE v IS NOT NULL) k WHERE f.definition_id=NEW.definition_id COLLATE "C") k;
+	IF NOT stored<@coalesce(wanted,'{}') THEN
+		DELETE FROM %2$s WHERE execution_id=NEW.id COLLATE "C" AND (name>='u')||name||' '||value<>ALL(coalesce(wanted,'{}'));
+	END IF;
 	FOR i IN 1..coalesce(cardinality(names),0) LOOP
-		CONTINUE WHEN coalesce(keys[i],'')='' OR names[i]=ANY(ARRAY(SELECT name FROM %2$s WHERE execution_id=NEW.id COLLATE "C"));
-		IF octet_length(keys[i])>1024 THEN
-			RAISE check_violation USING MESSAGE='quorate: the key is too long in the field '||fields[i];
+		IF verdicts[i]>1 THEN
+			RAISE check_violation USING MESSAGE=CASE verdicts[i] WHEN 2 THEN 'quorate: the key is too long in the field ' WHEN 3 THEN 'quorate: the key has a NUL character in the field ' WHEN 4 THEN 'quorate: the slice has too many elements in the field ' WHEN 5 THEN 'quorate: a value is of another kind than declared in the field ' END||fields[i];
 		END IF;
+		CONTINUE WHEN wanted[i]=ANY(stored);
 		INSERT INTO %2$s VALUES(NEW.id,names[i],keys[i]) ON CONFLICT DO NOTHING;
-		IF NOT FOUND THEN
-			RAISE unique_violation USING MESSAGE='quorate: another record has this key in the field '||fields[i]||coalesce((SELECT '' FROM %2$s k WHERE k.name=names[i] AND k.value=keys[i] AND NOT EXISTS(SELECT 1 FROM %4$s l WHERE l.execution_id=k.execution_id AND l.name||''='.expires' AND l.value<>'')),' (unless that record has expired)');
+		CONTINUE WHEN FOUND OR NOT uniques[i];
+		SELECT execution_id,xmin INTO holder,writer FROM %2$s WHERE name=names[i] AND value=keys[i] AND name>='u';
+		CONTINUE WHEN holder=NEW.id;
+		EXECUTE format('SELECT data FROM %%s WHERE id=$1 AND definition_id=$2',coalesce(pg_partition_root(TG_RELID),TG_RELID::regclass))
+			INTO document USING holder,NEW.definition_id;
+		context:=CASE %6$s(document,'context') WHEN 'object' THEN %5$s(replace(replace(document,'\\','\u005c'),'\u0000','nul-5c1e7b0a93d4f268'),'context')::json END;
+		IF NOT EXISTS(SELECT 1 FROM %1$s f CROSS JOIN LATERAL (SELECT v AS value,CASE WHEN strpos(v,'nul-5c1e7b0a93d4f268')>0 THEN 3 WHEN octet_length(v)>1024 THEN 2 ELSE 1 END AS verdict FROM (SELECT (SELECT nullif(m.value,'') FROM json_each_text(context) WITH ORDINALITY m WHERE lower(m.key COLLATE "C")=lower(f.field COLLATE "C") AND m.value IS NOT NULL ORDER BY m.ordinality DESC LIMIT 1) AS v OFFSET 0) p WHERE v IS NOT NULL) k WHERE f.name=names[i] AND k.value=keys[i] AND k.verdict=1) THEN
+			DELETE FROM %2$s WHERE execution_id=holder AND name||''=names[i] AND value||''=keys[i] AND xmin=writer;
+			INSERT INTO %2$s VALUES(NEW.id,names[i],keys[i]) ON CONFLICT DO NOTHING;
+			CONTINUE WHEN FOUND;
+			holder:=NULL;
 		END IF;
+		RAISE unique_violation USING MESSAGE='quorate: another record has this key in the field '||fields[i]||CASE WHEN holder IS NULL OR EXISTS(SELECT 1 FROM %4$s l WHERE l.execution_id=holder AND l.name||''='.expires' AND l.value<>'') THEN ' (unless that record has expired)' ELSE '' END;
 	END LOOP;
 	RETURN NULL;
 END$$,
@@ -2104,7 +2182,74 @@ END$$,
 (SELECT relnamespace::regnamespace FROM pg_class WHERE oid='quorate_keys'::regclass)||'.quorate_keys',
 (SELECT relnamespace::regnamespace FROM pg_class WHERE oid='quorate_keys_changed'::regclass)||'.quorate_keys_changed',
 (SELECT relnamespace::regnamespace FROM pg_class WHERE oid='quorate_labels'::regclass)||'.quorate_labels',
-(SELECT pronamespace::regnamespace FROM pg_proc WHERE oid='quorate_json(text,text)'::regprocedure)||'.quorate_json'));
+(SELECT pronamespace::regnamespace FROM pg_proc WHERE oid='quorate_json(text,text)'::regprocedure)||'.quorate_json',
+(SELECT pronamespace::regnamespace FROM pg_proc WHERE oid='quorate_json_type(text,text)'::regprocedure)||'.quorate_json_type'));
+EXECUTE format('REVOKE ALL ON FUNCTION %s FROM PUBLIC',signature);
+FOR holder IN SELECT a.grantee FROM pg_proc p,aclexplode(p.proacl) a WHERE p.oid=to_regprocedure(signature) AND a.grantee<>p.proowner LOOP
+	EXECUTE format('REVOKE ALL ON FUNCTION %s FROM %s CASCADE',signature,holder);
+END LOOP;
+END$do$;
+
+-- schema
+DO $do$DECLARE
+	signature text:=quote_ident(current_schema())||'.quorate_set_sorted_keys()';
+	is_new boolean:=to_regprocedure(signature) IS NULL;
+	holder regrole;
+BEGIN
+EXECUTE $$CREATE OR REPLACE FUNCTION quorate_set_sorted_keys() RETURNS trigger SET enable_seqscan=off SET jit=off SET row_security=off LANGUAGE plpgsql SECURITY DEFINER SET search_path=pg_catalog,pg_temp AS $$||quote_literal(format(
+$$DECLARE context json; document text; holder text; writer xid;
+	names text[]; fields text[]; keys text[]; verdicts int[]; uniques bool[]; wanted text[]; stored text[];
+BEGIN
+	IF TG_OP='TRUNCATE' THEN
+		DELETE FROM %2$s WHERE true;
+		RETURN NULL;
+	END IF;
+	IF current_setting('transaction_isolation')<>'read committed' THEN
+		INSERT INTO %3$s VALUES(1) ON CONFLICT DO NOTHING;
+	END IF;
+	IF TG_OP='DELETE' OR OLD.id<>NEW.id THEN
+		DELETE FROM %2$s WHERE execution_id=OLD.id COLLATE "C";
+	END IF;
+	IF TG_OP='DELETE' THEN
+		RETURN NULL;
+	END IF;
+	context:=CASE %6$s(NEW.data,'context') WHEN 'object' THEN %5$s(replace(replace(NEW.data,'\\','\u005c'),'\u0000','nul-5c1e7b0a93d4f268'),'context')::json END;
+	SELECT array_agg(name),array_agg(field),array_agg(value),array_agg(verdict),array_agg(is_unique),array_agg(is_unique||name||' '||value),
+		ARRAY(SELECT (is_unique=1)||name||' '||value FROM %2$s WHERE execution_id=NEW.id COLLATE "C")
+		INTO names,fields,keys,verdicts,uniques,wanted,stored
+		FROM (SELECT f.name,'<'||f.field||'>' AS field,k.value,k.verdict,f.is_unique=1 AND k.verdict=1 AS is_unique
+			FROM %1$s f CROSS JOIN LATERAL (WITH RECURSIVE r(steps,object,value,room,place,is_empty) AS (SELECT f.steps COLLATE "C",NULL::json,'' COLLATE "C",1024,0,true UNION ALL SELECT substr(r.steps,strpos(r.steps,';')+1),CASE WHEN substr(r.steps,1,1)='o' THEN CASE json_typeof(e.value) WHEN 'object' THEN e.value ELSE '{}' END END,CASE WHEN substr(r.steps,1,1)='o' THEN r.value ELSE r.value||(SELECT CASE WHEN substr(r.steps,1,1) IN ('s','l') THEN replace(coalesce(CASE substr(r.steps,1,1) WHEN 'l' THEN lower(t) ELSE t END,''),chr(1),chr(1)||chr(2))||chr(1)||chr(1) WHEN substr(r.steps,1,1)='t' THEN (SELECT CAST(20000000000000+CAST(substr(r.steps,2,1)||'1' AS BIGINT)*((make_date(substr(z,1,4)::int+400,substr(z,6,2)::int,1)-make_date(401,1,1)+CAST(substr(z,9,2) AS BIGINT)-1)*86400+CAST(substr(z,12,2) AS BIGINT)*3600+CAST(substr(z,15,2) AS BIGINT)*60+CAST(substr(z,18,2) AS BIGINT)-CAST(substr(z,length(z)-5,1)||'60' AS BIGINT)*(CAST(substr(z,length(z)-4,2) AS BIGINT)*60+CAST(substr(z,length(z)-1,2) AS BIGINT))) AS TEXT)||CAST(20000000000+CAST(substr(r.steps,2,1)||'1' AS BIGINT)*CAST(substr(ltrim(substr(z,20,length(z)-25),'.')||'000000000',1,9) AS BIGINT) AS TEXT) FROM (SELECT replace(coalesce(t,'0001-01-01T00:00:00Z'),'Z','+00:00') AS z OFFSET 0) z WHERE z~'^\d{4}-(0[1-9]|1[0-2])-(0[1-9]|[12]\d|3[01])T([01]\d|2[0-4]):[0-5]\d:[0-5]\d\.?\d*[-+]\d\d:\d\d$') WHEN NOT json_typeof(e.value)='string' THEN (SELECT CASE WHEN digits LIKE '0%%' THEN '2000000000000020000000000' WHEN abs(power)<=400 THEN CAST(20000000000000+sign*(CAST(500+power AS BIGINT)*10000000000+CAST(substr(digits,1,10) AS BIGINT)) AS TEXT)||CAST(20000000000+sign*CAST(substr(digits,11,10) AS BIGINT) AS TEXT) END FROM (SELECT sign,ltrim(replace(mantissa,'.',''),'0')||'00000000000000000000' AS digits,exponent+strpos(mantissa||'.','.')-1-length(replace(mantissa,'.',''))+length(ltrim(replace(mantissa,'.',''),'0')) AS power FROM (SELECT sign,substr(n,1,strpos(n||'e','e')-1) AS mantissa,coalesce(CAST(nullif(substr(n,strpos(n||'e','e')+1),'') AS NUMERIC),0) AS exponent FROM (SELECT ltrim(lower(coalesce(t,'0')),'-') AS n,CASE WHEN t LIKE '-%%' THEN -1 ELSE 1 END*CAST(substr(r.steps,2,1)||'1' AS BIGINT) AS sign OFFSET 0) a OFFSET 0) b OFFSET 0) c) END FROM (SELECT (CASE WHEN json_typeof(e.value)='boolean' THEN (e.value::text='true')::int::text ELSE e.value#>>'{}' END COLLATE "C") AS t OFFSET 0) t WHERE json_typeof(e.value) NOT IN ('object','array')) END,r.room+CASE WHEN substr(r.steps,1,1)='o' THEN 0 WHEN substr(r.steps,1,1) IN ('s','l') THEN 2 ELSE 25 END,r.place+(e.ordinality::int-1),json_typeof(e.value)='null' OR json_typeof(e.value)='string' AND (CASE WHEN json_typeof(e.value)='boolean' THEN (e.value::text='true')::int::text ELSE e.value#>>'{}' END COLLATE "C")='' FROM r CROSS JOIN LATERAL (SELECT (SELECT m.value FROM json_each(coalesce(r.object,context)) WITH ORDINALITY m WHERE m.key~('^'||substr(r.steps,4,strpos(r.steps,';')-4)||'$') AND json_typeof(m.value)<>'null' ORDER BY m.ordinality DESC LIMIT 1) AS value OFFSET 0) m CROSS JOIN LATERAL json_array_elements(CASE WHEN NOT substr(r.steps,3,1)='*' THEN json_build_array(m.value) WHEN json_typeof(m.value)<>'array' THEN '[{}]' ELSE m.value END) WITH ORDINALITY e WHERE true AND r.steps<>'' AND (e.ordinality::int-1)<=100) SELECT coalesce(value,'') AS value,CASE WHEN value IS NULL THEN 5 WHEN place=100 THEN 4 WHEN strpos(value,'nul-5c1e7b0a93d4f268')>0 THEN 3 WHEN octet_length(value)>room THEN 2 WHEN is_empty THEN 0 ELSE 1 END AS verdict FROM r WHERE steps='') k WHERE f.definition_id=NEW.definition_id COLLATE "C") k;
+	IF NOT stored<@coalesce(wanted,'{}') THEN
+		DELETE FROM %2$s WHERE execution_id=NEW.id COLLATE "C" AND (is_unique=1)||name||' '||value<>ALL(coalesce(wanted,'{}'));
+	END IF;
+	FOR i IN 1..coalesce(cardinality(names),0) LOOP
+		IF verdicts[i]>1 THEN
+			RAISE check_violation USING MESSAGE=CASE verdicts[i] WHEN 2 THEN 'quorate: the key is too long in the field ' WHEN 3 THEN 'quorate: the key has a NUL character in the field ' WHEN 4 THEN 'quorate: the slice has too many elements in the field ' WHEN 5 THEN 'quorate: a value is of another kind than declared in the field ' END||fields[i];
+		END IF;
+		CONTINUE WHEN wanted[i]=ANY(stored);
+		INSERT INTO %2$s VALUES(NEW.id,names[i],keys[i],uniques[i]::int) ON CONFLICT DO NOTHING;
+		CONTINUE WHEN FOUND OR NOT uniques[i];
+		SELECT execution_id,xmin INTO holder,writer FROM %2$s WHERE name=names[i] AND value=keys[i] AND is_unique=1;
+		CONTINUE WHEN holder=NEW.id;
+		EXECUTE format('SELECT data FROM %%s WHERE id=$1 AND definition_id=$2',coalesce(pg_partition_root(TG_RELID),TG_RELID::regclass))
+			INTO document USING holder,NEW.definition_id;
+		context:=CASE %6$s(document,'context') WHEN 'object' THEN %5$s(replace(replace(document,'\\','\u005c'),'\u0000','nul-5c1e7b0a93d4f268'),'context')::json END;
+		IF NOT EXISTS(SELECT 1 FROM %1$s f CROSS JOIN LATERAL (WITH RECURSIVE r(steps,object,value,room,place,is_empty) AS (SELECT f.steps COLLATE "C",NULL::json,'' COLLATE "C",1024,0,true UNION ALL SELECT substr(r.steps,strpos(r.steps,';')+1),CASE WHEN substr(r.steps,1,1)='o' THEN CASE json_typeof(e.value) WHEN 'object' THEN e.value ELSE '{}' END END,CASE WHEN substr(r.steps,1,1)='o' THEN r.value ELSE r.value||(SELECT CASE WHEN substr(r.steps,1,1) IN ('s','l') THEN replace(coalesce(CASE substr(r.steps,1,1) WHEN 'l' THEN lower(t) ELSE t END,''),chr(1),chr(1)||chr(2))||chr(1)||chr(1) WHEN substr(r.steps,1,1)='t' THEN (SELECT CAST(20000000000000+CAST(substr(r.steps,2,1)||'1' AS BIGINT)*((make_date(substr(z,1,4)::int+400,substr(z,6,2)::int,1)-make_date(401,1,1)+CAST(substr(z,9,2) AS BIGINT)-1)*86400+CAST(substr(z,12,2) AS BIGINT)*3600+CAST(substr(z,15,2) AS BIGINT)*60+CAST(substr(z,18,2) AS BIGINT)-CAST(substr(z,length(z)-5,1)||'60' AS BIGINT)*(CAST(substr(z,length(z)-4,2) AS BIGINT)*60+CAST(substr(z,length(z)-1,2) AS BIGINT))) AS TEXT)||CAST(20000000000+CAST(substr(r.steps,2,1)||'1' AS BIGINT)*CAST(substr(ltrim(substr(z,20,length(z)-25),'.')||'000000000',1,9) AS BIGINT) AS TEXT) FROM (SELECT replace(coalesce(t,'0001-01-01T00:00:00Z'),'Z','+00:00') AS z OFFSET 0) z WHERE z~'^\d{4}-(0[1-9]|1[0-2])-(0[1-9]|[12]\d|3[01])T([01]\d|2[0-4]):[0-5]\d:[0-5]\d\.?\d*[-+]\d\d:\d\d$') WHEN NOT json_typeof(e.value)='string' THEN (SELECT CASE WHEN digits LIKE '0%%' THEN '2000000000000020000000000' WHEN abs(power)<=400 THEN CAST(20000000000000+sign*(CAST(500+power AS BIGINT)*10000000000+CAST(substr(digits,1,10) AS BIGINT)) AS TEXT)||CAST(20000000000+sign*CAST(substr(digits,11,10) AS BIGINT) AS TEXT) END FROM (SELECT sign,ltrim(replace(mantissa,'.',''),'0')||'00000000000000000000' AS digits,exponent+strpos(mantissa||'.','.')-1-length(replace(mantissa,'.',''))+length(ltrim(replace(mantissa,'.',''),'0')) AS power FROM (SELECT sign,substr(n,1,strpos(n||'e','e')-1) AS mantissa,coalesce(CAST(nullif(substr(n,strpos(n||'e','e')+1),'') AS NUMERIC),0) AS exponent FROM (SELECT ltrim(lower(coalesce(t,'0')),'-') AS n,CASE WHEN t LIKE '-%%' THEN -1 ELSE 1 END*CAST(substr(r.steps,2,1)||'1' AS BIGINT) AS sign OFFSET 0) a OFFSET 0) b OFFSET 0) c) END FROM (SELECT (CASE WHEN json_typeof(e.value)='boolean' THEN (e.value::text='true')::int::text ELSE e.value#>>'{}' END COLLATE "C") AS t OFFSET 0) t WHERE json_typeof(e.value) NOT IN ('object','array')) END,r.room+CASE WHEN substr(r.steps,1,1)='o' THEN 0 WHEN substr(r.steps,1,1) IN ('s','l') THEN 2 ELSE 25 END,r.place+(e.ordinality::int-1),json_typeof(e.value)='null' OR json_typeof(e.value)='string' AND (CASE WHEN json_typeof(e.value)='boolean' THEN (e.value::text='true')::int::text ELSE e.value#>>'{}' END COLLATE "C")='' FROM r CROSS JOIN LATERAL (SELECT (SELECT m.value FROM json_each(coalesce(r.object,context)) WITH ORDINALITY m WHERE m.key~('^'||substr(r.steps,4,strpos(r.steps,';')-4)||'$') AND json_typeof(m.value)<>'null' ORDER BY m.ordinality DESC LIMIT 1) AS value OFFSET 0) m CROSS JOIN LATERAL json_array_elements(CASE WHEN NOT substr(r.steps,3,1)='*' THEN json_build_array(m.value) WHEN json_typeof(m.value)<>'array' THEN '[{}]' ELSE m.value END) WITH ORDINALITY e WHERE true AND r.steps<>'' AND (e.ordinality::int-1)<=100) SELECT coalesce(value,'') AS value,CASE WHEN value IS NULL THEN 5 WHEN place=100 THEN 4 WHEN strpos(value,'nul-5c1e7b0a93d4f268')>0 THEN 3 WHEN octet_length(value)>room THEN 2 WHEN is_empty THEN 0 ELSE 1 END AS verdict FROM r WHERE steps='') k WHERE f.name=names[i] AND k.value=keys[i] AND k.verdict=1) THEN
+			DELETE FROM %2$s WHERE execution_id=holder AND name||''=names[i] AND value||''=keys[i] AND xmin=writer;
+			INSERT INTO %2$s VALUES(NEW.id,names[i],keys[i],uniques[i]::int) ON CONFLICT DO NOTHING;
+			CONTINUE WHEN FOUND;
+			holder:=NULL;
+		END IF;
+		RAISE unique_violation USING MESSAGE='quorate: another record has this key in the field '||fields[i]||CASE WHEN holder IS NULL OR EXISTS(SELECT 1 FROM %4$s l WHERE l.execution_id=holder AND l.name||''='.expires' AND l.value<>'') THEN ' (unless that record has expired)' ELSE '' END;
+	END LOOP;
+	RETURN NULL;
+END$$,
+(SELECT relnamespace::regnamespace FROM pg_class WHERE oid='quorate_sorted_fields'::regclass)||'.quorate_sorted_fields',
+(SELECT relnamespace::regnamespace FROM pg_class WHERE oid='quorate_sorted_keys'::regclass)||'.quorate_sorted_keys',
+(SELECT relnamespace::regnamespace FROM pg_class WHERE oid='quorate_keys_changed'::regclass)||'.quorate_keys_changed',
+(SELECT relnamespace::regnamespace FROM pg_class WHERE oid='quorate_labels'::regclass)||'.quorate_labels',
+(SELECT pronamespace::regnamespace FROM pg_proc WHERE oid='quorate_json(text,text)'::regprocedure)||'.quorate_json',
+(SELECT pronamespace::regnamespace FROM pg_proc WHERE oid='quorate_json_type(text,text)'::regprocedure)||'.quorate_json_type'));
 EXECUTE format('REVOKE ALL ON FUNCTION %s FROM PUBLIC',signature);
 FOR holder IN SELECT a.grantee FROM pg_proc p,aclexplode(p.proacl) a WHERE p.oid=to_regprocedure(signature) AND a.grantee<>p.proowner LOOP
 	EXECUTE format('REVOKE ALL ON FUNCTION %s FROM %s CASCADE',signature,holder);
@@ -2137,6 +2282,28 @@ END$do$;
 DO $do$DECLARE list text; arguments text; t record;
 BEGIN
 LOCK TABLE executions IN SHARE ROW EXCLUSIVE MODE;
+LOCK TABLE quorate_sorted_fields IN SHARE MODE;
+SELECT format('ANY(%L::text[])',array_agg(definition_id)),string_agg(quote_literal(definition_id),',') INTO list,arguments
+	FROM (SELECT DISTINCT definition_id FROM quorate_sorted_fields ORDER BY 1) d;
+IF arguments IS NULL THEN
+	DROP FUNCTION IF EXISTS quorate_set_sorted_keys() CASCADE;
+	RETURN;
+END IF;
+FOR t IN VALUES
+	('quorate_sorted_keys_inserted','INSERT','NEW.definition_id='||list),
+	('quorate_sorted_keys_deleted','DELETE','OLD.definition_id='||list),
+	('quorate_sorted_keys_updated','UPDATE OF id,definition_id,data','NEW.definition_id='||list||' OR OLD.definition_id='||list)
+LOOP
+	EXECUTE format('CREATE OR REPLACE TRIGGER %s AFTER %s ON executions FOR EACH ROW WHEN (%s) EXECUTE FUNCTION quorate_set_sorted_keys(%s)',
+		t.column1,t.column2,t.column3,arguments);
+END LOOP;
+EXECUTE format('CREATE OR REPLACE TRIGGER quorate_sorted_keys_truncated BEFORE TRUNCATE ON executions EXECUTE FUNCTION quorate_set_sorted_keys(%s)',arguments);
+END$do$;
+
+-- schema
+DO $do$DECLARE list text; arguments text; t record;
+BEGIN
+LOCK TABLE executions IN SHARE ROW EXCLUSIVE MODE;
 LOCK TABLE quorate_watched IN SHARE MODE;
 SELECT format('ANY(%L::text[])',array_agg(definition_id)),string_agg(quote_literal(definition_id),',') INTO list,arguments
 	FROM (SELECT DISTINCT definition_id FROM quorate_watched ORDER BY 1) d;
@@ -2162,6 +2329,9 @@ DROP FUNCTION IF EXISTS quorate_changed() CASCADE;
 DROP FUNCTION IF EXISTS quorate_set_keys() CASCADE;
 
 -- schema
+DROP FUNCTION IF EXISTS quorate_set_sorted_keys() CASCADE;
+
+-- schema
 DROP TABLE IF EXISTS quorate_changes;
 
 -- schema
@@ -2174,7 +2344,16 @@ DROP TABLE IF EXISTS quorate_keys;
 DROP TABLE IF EXISTS quorate_keys_changed;
 
 -- schema
+DROP TABLE IF EXISTS quorate_keys_checked;
+
+-- schema
 DROP TABLE IF EXISTS quorate_marks;
+
+-- schema
+DROP TABLE IF EXISTS quorate_sorted_fields;
+
+-- schema
+DROP TABLE IF EXISTS quorate_sorted_keys;
 
 -- schema
 DROP TABLE IF EXISTS quorate_watched;
@@ -2718,6 +2897,9 @@ SET head_seq=quorate_ws_workspaces.head_seq;
 SELECT 1 AS one WHERE to_regclass('quorate_fields') IS NOT NULL;
 
 -- SELECT
+SELECT 1 AS one WHERE to_regclass('quorate_sorted_fields') IS NOT NULL;
+
+-- SELECT
 SELECT 1 AS one WHERE to_regclass('quorate_watched') IS NOT NULL;
 
 -- SELECT json_each_text
@@ -2850,6 +3032,8 @@ FROM (
     ('quorate_drop_stream','quorate_streams'),('quorate_drop_stream','quorate_inbox'),('quorate_drop_stream','executions'),
     ('quorate_send','quorate_inbox'),('quorate_send','quorate_sent'),('quorate_set_keys','quorate_fields'),
     ('quorate_set_keys','quorate_keys'),('quorate_set_keys','quorate_keys_changed'),('quorate_set_keys','quorate_labels'),
+    ('quorate_set_sorted_keys','quorate_sorted_fields'),('quorate_set_sorted_keys','quorate_sorted_keys'),
+    ('quorate_set_sorted_keys','quorate_keys_changed'),('quorate_set_sorted_keys','quorate_labels'),
     ('quorate_changed','quorate_changes'),('quorate_changed','executions')
 ) d(function,name)
   JOIN pg_proc p ON p.proname=d.function::name
@@ -2895,6 +3079,29 @@ SELECT d.definition_id AS id,
       SELECT count(*)
       FROM pg_trigger
       WHERE tgrelid='executions'::regclass
+        AND tgname IN (
+          'quorate_sorted_keys_inserted','quorate_sorted_keys_deleted','quorate_sorted_keys_updated',
+            'quorate_sorted_keys_truncated'
+        )
+        AND tgenabled IN ('O','A')
+        AND position(
+          decode('00','hex')||convert_to(d.definition_id,getdatabaseencoding())||decode('00','hex') IN decode('00','hex')||tgargs
+        )>0
+    )=4
+      THEN 1
+    ELSE 0
+  END AS served,
+  CASE WHEN false THEN 1 ELSE 0 END AS outdated
+FROM (SELECT DISTINCT definition_id FROM quorate_sorted_fields) d
+ORDER BY 1;
+
+-- SELECT pg_trigger
+SELECT d.definition_id AS id,
+  CASE
+    WHEN (
+      SELECT count(*)
+      FROM pg_trigger
+      WHERE tgrelid='executions'::regclass
         AND tgname IN ('quorate_keys_inserted','quorate_keys_deleted','quorate_keys_updated','quorate_keys_truncated')
         AND tgenabled IN ('O','A')
         AND position(
@@ -2903,7 +3110,18 @@ SELECT d.definition_id AS id,
     )=4
       THEN 1
     ELSE 0
-  END AS served
+  END AS served,
+  CASE
+    WHEN EXISTS(
+      SELECT 1
+      FROM pg_trigger t
+      WHERE t.tgrelid='executions'::regclass
+        AND t.tgname='quorate_keys_inserted'
+        AND strpos((SELECT p.prosrc FROM pg_proc p WHERE p.oid=t.tgfoid),'json_each')=0
+    )
+      THEN 1
+    ELSE 0
+  END AS outdated
 FROM (SELECT DISTINCT definition_id FROM quorate_fields) d
 ORDER BY 1;
 
@@ -2922,12 +3140,34 @@ SELECT d.definition_id AS id,
     )=4
       THEN 1
     ELSE 0
-  END AS served
+  END AS served,
+  CASE WHEN false THEN 1 ELSE 0 END AS outdated
 FROM (SELECT DISTINCT definition_id FROM quorate_watched) d
 ORDER BY 1;
 
 -- SELECT pg_trigger
-SELECT f.definition_id AS definition_id,f.field AS field,f.is_unique AS is_unique,
+SELECT f.definition_id AS definition_id,f.field AS field,f.is_unique AS is_unique,f.name AS name,
+  CASE
+    WHEN (
+      SELECT count(*)
+      FROM pg_trigger
+      WHERE tgrelid='executions'::regclass
+        AND tgname IN (
+          'quorate_sorted_keys_inserted','quorate_sorted_keys_deleted','quorate_sorted_keys_updated',
+            'quorate_sorted_keys_truncated'
+        )
+        AND tgenabled IN ('O','A')
+        AND position(
+          decode('00','hex')||convert_to(f.definition_id,getdatabaseencoding())||decode('00','hex') IN decode('00','hex')||tgargs
+        )>0
+    )=4
+      THEN f.ready
+    ELSE 0
+  END AS ready,
+  CASE WHEN false THEN -1 ELSE coalesce((SELECT c.has_gaps FROM quorate_keys_checked c WHERE c.name=f.name),-1) END AS has_gaps
+FROM quorate_sorted_fields f
+UNION ALL
+SELECT f.definition_id AS definition_id,f.field AS field,f.is_unique AS is_unique,f.name AS name,
   CASE
     WHEN (
       SELECT count(*)
@@ -2942,7 +3182,17 @@ SELECT f.definition_id AS definition_id,f.field AS field,f.is_unique AS is_uniqu
       THEN f.ready
     ELSE 0
   END AS ready,
-  f.name AS name
+  CASE
+    WHEN EXISTS(
+      SELECT 1
+      FROM pg_trigger t
+      WHERE t.tgrelid='executions'::regclass
+        AND t.tgname='quorate_keys_inserted'
+        AND strpos((SELECT p.prosrc FROM pg_proc p WHERE p.oid=t.tgfoid),'json_each')=0
+    )
+      THEN -1
+    ELSE coalesce((SELECT c.has_gaps FROM quorate_keys_checked c WHERE c.name=f.name),-1)
+  END AS has_gaps
 FROM quorate_fields f
 ORDER BY 1,2,3;
 
@@ -3019,6 +3269,9 @@ SELECT 1 AS one FROM quorate_keys WHERE 1=0;
 
 -- SELECT quorate_keys_changed
 SELECT 1 AS one FROM quorate_keys_changed WHERE 1=0;
+
+-- SELECT quorate_keys_checked
+SELECT 1 AS one FROM quorate_keys_checked WHERE 1=0;
 
 -- SELECT quorate_limits
 SELECT 1 AS one FROM quorate_limits WHERE 1=0;
@@ -3121,6 +3374,12 @@ SELECT ?2 AS now,(SELECT fired FROM quorate_schedules WHERE name=?1) AS fired;
 
 -- SELECT quorate_schema
 SELECT version AS version FROM quorate_schema WHERE id=1;
+
+-- SELECT quorate_sorted_fields
+SELECT 1 AS one FROM quorate_sorted_fields WHERE 1=0;
+
+-- SELECT quorate_sorted_keys
+SELECT 1 AS one FROM quorate_sorted_keys WHERE 1=0;
 
 -- SELECT quorate_watched
 SELECT 1 AS one FROM quorate_watched WHERE 1=0;
@@ -3978,12 +4237,31 @@ UPDATE quorate_ws_workspaces SET hold=?3,hold_us=?4,revision=revision+1 WHERE te
 -- absent key
 WITH w(id,definition,field,value) AS (VALUES (?,?,?,?)),
   p AS (
-    INSERT INTO quorate_keys(execution_id,name,value)
+    INSERT INTO quorate_keys
     SELECT w.id,
       (
         SELECT f.name FROM quorate_fields f WHERE f.definition_id=w.definition AND f.field=w.field AND f.ready=1 AND f.is_unique=1
       ),
       substr(w.value,2)
+    FROM w
+    ON CONFLICT DO NOTHING
+    RETURNING 1
+  )
+SELECT ('quorate repeats a transaction, because a key has been taken: '||count(*))::int
+FROM p
+HAVING count(*)<(SELECT count(*) FROM w);
+
+-- absent key
+WITH w(id,definition,field,value) AS (VALUES (?,?,?,?)),
+  p AS (
+    INSERT INTO quorate_sorted_keys
+    SELECT w.id,
+      (
+        SELECT f.name
+        FROM quorate_sorted_fields f
+        WHERE f.definition_id=w.definition AND f.field=w.field AND f.ready=1 AND f.is_unique=1
+      ),
+      substr(w.value,2),1
     FROM w
     ON CONFLICT DO NOTHING
     RETURNING 1
@@ -4002,7 +4280,9 @@ DELETE FROM outbox WHERE seq=?1;
 DELETE
 FROM outbox
 WHERE seq=ANY(CAST(string_to_array(?,',') AS bigint[]))
-  AND seq||':'||encode(convert_to(coalesce(quorate_json(CAST(event AS TEXT),'id'),''),'UTF8'),'hex')=ANY(string_to_array(?,','));
+  AND seq||':'||encode(
+    convert_to(coalesce(quorate_json(CAST(event AS TEXT),'id'),''),'UTF8'),'hex'
+  ) IN (SELECT unnest(string_to_array(?,',')));
 
 -- ack spawns
 DELETE FROM spawns WHERE seq IN (?);
@@ -5967,7 +6247,65 @@ FROM (
     )
   ) l
     CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id COLLATE "C"=l.execution_id OFFSET 0) e
-  WHERE true AND e.definition_id=? AND e.quorate_list IN (?)
+  WHERE true AND e.definition_id=?
+  LIMIT ?
+) q;
+
+-- count
+SELECT count(*) AS n
+FROM (
+  SELECT e.id AS id
+  FROM (
+    SELECT l.value,l.execution_id
+    FROM quorate_sorted_keys l CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+    WHERE l.name=(
+      SELECT f.name
+      FROM quorate_sorted_fields f
+      WHERE f.definition_id=? AND f.field=? AND f.ready=1
+      ORDER BY f.is_unique DESC
+      LIMIT 1
+    )
+      AND (l.value,l.execution_id)>(?,?)
+      AND l.value<?
+    ORDER BY l.value,l.execution_id
+  ) l
+    CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id COLLATE "C"=l.execution_id OFFSET 0) e
+  WHERE true
+    AND e.definition_id=?
+    AND (
+      SELECT 1
+      FROM quorate_labels t
+      WHERE t.execution_id=l.execution_id AND t.name||''='.expires' AND t.value||'' BETWEEN '0' AND ?
+    ) IS NULL
+  LIMIT ?
+) q;
+
+-- count
+SELECT count(*) AS n
+FROM (
+  SELECT e.id AS id
+  FROM (
+    SELECT l.value,l.execution_id
+    FROM quorate_sorted_keys l CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+    WHERE l.name=(
+      SELECT f.name
+      FROM quorate_sorted_fields f
+      WHERE f.definition_id=? AND f.field=? AND f.ready=1
+      ORDER BY f.is_unique DESC
+      LIMIT 1
+    )
+      AND l.value>=?
+      AND (l.value,l.execution_id)<(?,?)
+    ORDER BY l.value DESC,l.execution_id DESC
+  ) l
+    CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id COLLATE "C"=l.execution_id OFFSET 0) e
+  WHERE true
+    AND e.definition_id=?
+    AND (
+      SELECT 1
+      FROM quorate_labels t
+      WHERE t.execution_id=l.execution_id AND t.name||''='.expires' AND t.value||'' BETWEEN '0' AND ?
+    ) IS NULL
   LIMIT ?
 ) q;
 
@@ -8376,10 +8714,50 @@ FROM quorate_fields
 WHERE is_unique=0 AND (definition_id,field) IN (SELECT definition_id,field FROM quorate_fields WHERE name=? AND is_unique=1);
 
 -- declare key
+DELETE
+FROM quorate_keys_checked
+WHERE name NOT IN (SELECT name FROM quorate_fields UNION ALL SELECT name FROM quorate_sorted_fields);
+
+-- declare key
+DELETE
+FROM quorate_keys_checked
+WHERE name=ANY(
+  ARRAY(
+    SELECT f.name
+    FROM quorate_fields f
+    WHERE EXISTS(
+      SELECT 1
+      FROM pg_trigger t
+      WHERE t.tgrelid='executions'::regclass
+        AND t.tgname='quorate_keys_inserted'
+        AND strpos((SELECT p.prosrc FROM pg_proc p WHERE p.oid=t.tgfoid),'json_each')=0
+    )
+  )
+);
+
+-- declare key
+DELETE
+FROM quorate_sorted_fields
+WHERE is_unique=0
+  AND (definition_id,field) IN (SELECT definition_id,field FROM quorate_sorted_fields WHERE name=? AND is_unique=1);
+
+-- declare key
 DELETE FROM quorate_fields WHERE definition_id=? AND field=?;
 
 -- declare key
-INSERT INTO quorate_fields(definition_id,field,is_unique,name,ready) VALUES(?,?,?,?,0) ON CONFLICT DO NOTHING;
+DELETE FROM quorate_keys_checked WHERE name=ANY(ARRAY(SELECT f.name FROM quorate_sorted_fields f WHERE false));
+
+-- declare key
+DELETE FROM quorate_sorted_fields WHERE definition_id=? AND field=?;
+
+-- declare key
+INSERT INTO quorate_fields VALUES(?,?,?,?,?) ON CONFLICT DO NOTHING;
+
+-- declare key
+INSERT INTO quorate_keys_checked VALUES(?,?) ON CONFLICT(name) DO NOTHING;
+
+-- declare key
+INSERT INTO quorate_sorted_fields VALUES(?,?,?,?,?,?) ON CONFLICT DO NOTHING;
 
 -- declare key
 UPDATE quorate_fields
@@ -8399,6 +8777,27 @@ WHERE NOT (
 
 -- declare key
 UPDATE quorate_fields SET ready=1 WHERE name=?;
+
+-- declare key
+UPDATE quorate_sorted_fields
+SET ready=0,name=substr(name,1,13)||?
+WHERE NOT (
+  SELECT count(*)
+  FROM pg_trigger
+  WHERE tgrelid='executions'::regclass
+    AND tgname IN (
+      'quorate_sorted_keys_inserted','quorate_sorted_keys_deleted','quorate_sorted_keys_updated','quorate_sorted_keys_truncated'
+    )
+    AND tgenabled IN ('O','A')
+    AND position(
+      decode('00','hex')||convert_to(
+        quorate_sorted_fields.definition_id,getdatabaseencoding()
+      )||decode('00','hex') IN decode('00','hex')||tgargs
+    )>0
+)=4;
+
+-- declare key
+UPDATE quorate_sorted_fields SET ready=1 WHERE name=?;
 
 -- defer
 WITH w(
@@ -8719,6 +9118,11 @@ DELETE FROM quorate_marks WHERE definition_id=?1;
 
 -- disable watch
 DELETE FROM quorate_watched WHERE definition_id=?1;
+
+-- discard message
+DELETE
+FROM outbox
+WHERE seq=? AND seq||':'||encode(convert_to(coalesce(quorate_json(CAST(event AS TEXT),'id'),''),'UTF8'),'hex')=?;
 
 -- drop
 WITH w(seq,id,fingerprint,version,token,call_id,expires) AS (
@@ -10177,20 +10581,183 @@ WHERE execution_id IN (substr(?,2))
   );
 
 -- fill keys
-INSERT INTO quorate_keys(execution_id,name,value)
-SELECT id,?1,v
+INSERT INTO quorate_keys
+SELECT w.id,?1,w.value
 FROM (
-  SELECT id,nullif(quorate_json(quorate_json(data,'context'),?2),'') AS v
+  SELECT d.list,d.id,j.value COLLATE "C" AS value,j.verdict
   FROM (
-    SELECT x.quorate_list AS list,x.id COLLATE "C" AS id,x.data AS data
-    FROM executions x CROSS JOIN generate_series(1,(SELECT 1)) no_sort
-    WHERE x.definition_id=(SELECT definition_id COLLATE "default" FROM quorate_fields WHERE name=?1 AND ready=0)
-      AND (x.quorate_list,x.id COLLATE "C")>(?3,substr(?4,2))
-    ORDER BY x.quorate_list,x.id COLLATE "C"
-    LIMIT 250 FOR SHARE OF x
-  ) e OFFSET 0
-) k
-WHERE octet_length(v)<=…
+    SELECT list,id,
+      CASE
+        quorate_json_type(data,'context')
+        WHEN 'object' THEN quorate_json(replace(replace(data,'\\','\u005c'),'\u0000','nul-5c1e7b0a93d4f268'),'context')::json
+      END AS source
+    FROM (
+      SELECT x.quorate_list AS list,x.id COLLATE "C" AS id,x.data AS data
+      FROM executions x CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+      WHERE x.definition_id=(
+        SELECT definition_id COLLATE "default"
+        FROM quorate_fields
+        WHERE name=?1 AND (SELECT 1 FROM quorate_keys_checked c WHERE c.name=?1 AND c.has_gaps*?5=0) IS NULL
+      )
+        AND (x.quorate_list,x.id COLLATE "C")>(?3,substr(?4,2))
+      ORDER BY x.quorate_list,x.id COLLATE "C"
+      LIMIT 250 FOR SHARE OF x
+    ) x OFFSET 0
+  ) d
+    LEFT JOIN LATERAL (
+      SELECT v AS value,CASE WHEN strpos(v,'nul-5c1e7b0a93d4f268')>0 THEN 3 WHEN octet_length(v)>… THEN 2 ELSE 1 END AS verdict
+      FROM (
+        SELECT (
+          SELECT nullif(m.value,'')
+          FROM json_each_text(d.source) WITH ORDINALITY m
+          WHERE lower(m.key COLLATE "C")=lower(?2 COLLATE "C") AND m.value IS NOT NULL
+          ORDER BY m.ordinality DESC
+          LIMIT 1
+        ) AS v OFFSET 0
+      ) p
+      WHERE v IS NOT NULL
+    ) j ON true OFFSET 0
+) w
+WHERE w.verdict<=1
+ON CONFLICT DO NOTHING;
+
+-- fill keys
+INSERT INTO quorate_sorted_keys
+SELECT w.id,?1,w.value,CASE WHEN ?1>='u' THEN w.verdict ELSE 0 END
+FROM (
+  SELECT d.list,d.id,j.value COLLATE "C" AS value,j.verdict
+  FROM (
+    SELECT list,id,
+      CASE
+        quorate_json_type(data,'context')
+        WHEN 'object' THEN quorate_json(replace(replace(data,'\\','\u005c'),'\u0000','nul-5c1e7b0a93d4f268'),'context')::json
+      END AS source
+    FROM (
+      SELECT x.quorate_list AS list,x.id COLLATE "C" AS id,x.data AS data
+      FROM executions x CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+      WHERE x.definition_id=(
+        SELECT definition_id COLLATE "default"
+        FROM quorate_sorted_fields
+        WHERE name=?1 AND (SELECT 1 FROM quorate_keys_checked c WHERE c.name=?1 AND c.has_gaps*?5=0) IS NULL
+      )
+        AND (x.quorate_list,x.id COLLATE "C")>(?3,substr(?4,2))
+      ORDER BY x.quorate_list,x.id COLLATE "C"
+      LIMIT 250 FOR SHARE OF x
+    ) x OFFSET 0
+  ) d
+    LEFT JOIN LATERAL (
+      WITH RECURSIVE r(steps,object,value,room,place,is_empty) AS (
+        SELECT ?2 COLLATE "C",NULL::json,'' COLLATE "C",1024,0,true
+        UNION ALL
+        SELECT substr(r.steps,strpos(r.steps,';')+1),
+          CASE WHEN substr(r.steps,1,1)='o' THEN CASE json_typeof(e.value) WHEN 'object' THEN e.value ELSE '{}' END END,
+          CASE
+            WHEN substr(r.steps,1,1)='o' THEN r.value
+            ELSE r.value||(
+              SELECT CASE
+                WHEN substr(r.steps,1,1) IN ('s','l')
+                  THEN replace(
+                    coalesce(CASE substr(r.steps,1,1) WHEN 'l' THEN lower(t) ELSE t END,''),chr(1),chr(1)||chr(2)
+                  )||chr(1)||chr(1)
+                WHEN substr(r.steps,1,1)='t'
+                  THEN (
+                    SELECT CAST(
+                      20000000000000+CAST(substr(r.steps,2,1)||'1' AS BIGINT)*(
+                        (
+                          make_date(
+                            substr(z,1,4)::int+400,substr(z,6,2)::int,1
+                          )-make_date(401,1,1)+CAST(substr(z,9,2) AS BIGINT)-1
+                        )*86400+CAST(substr(z,12,2) AS BIGINT)*3600+CAST(substr(z,15,2) AS BIGINT)*60+CAST(substr(z,18,2) AS BIGINT)-CAST(
+                          substr(z,length(z)-5,1)||'60' AS BIGINT
+                        )*(
+                          CAST(substr(z,length(z)-4,2) AS BIGINT)*60+CAST(substr(z,length(z)-1,2) AS BIGINT)
+                        )
+                      ) AS TEXT
+                    )||CAST(
+                      20000000000+CAST(substr(r.steps,2,1)||'1' AS BIGINT)*CAST(
+                        substr(ltrim(substr(z,20,length(z)-25),'.')||'000000000',1,9) AS BIGINT
+                      ) AS TEXT
+                    )
+                    FROM (SELECT replace(coalesce(t,'0001-01-01T00:00:00Z'),'Z','+00:00') AS z OFFSET 0) z
+                    WHERE z~'^\d{4}-(0[1-9]|1[0-2])-(0[1-9]|[12]\d|3[01])T([01]\d|2[0-4]):[0-5]\d:[0-5]\d\.?\d*[-+]\d\d:\d\d$'
+                  )
+                WHEN NOT json_typeof(e.value)='string'
+                  THEN (
+                    SELECT CASE
+                      WHEN digits LIKE '0%' THEN '2000000000000020000000000'
+                      WHEN abs(power)<=400
+                        THEN CAST(
+                          20000000000000+sign*(CAST(500+power AS BIGINT)*10000000000+CAST(substr(digits,1,10) AS BIGINT)) AS TEXT
+                        )||CAST(20000000000+sign*CAST(substr(digits,11,10) AS BIGINT) AS TEXT)
+                    END
+                    FROM (
+                      SELECT sign,ltrim(replace(mantissa,'.',''),'0')||'00000000000000000000' AS digits,
+                        exponent+strpos(mantissa||'.','.')-1-length(replace(mantissa,'.',''))+length(
+                          ltrim(replace(mantissa,'.',''),'0')
+                        ) AS power
+                      FROM (
+                        SELECT sign,substr(n,1,strpos(n||'e','e')-1) AS mantissa,
+                          coalesce(CAST(nullif(substr(n,strpos(n||'e','e')+1),'') AS NUMERIC),0) AS exponent
+                        FROM (
+                          SELECT ltrim(lower(coalesce(t,'0')),'-') AS n,
+                            CASE WHEN t LIKE '-%' THEN -1 ELSE 1 END*CAST(substr(r.steps,2,1)||'1' AS BIGINT) AS sign OFFSET 0
+                        ) a OFFSET 0
+                      ) b OFFSET 0
+                    ) c
+                  )
+              END
+              FROM (
+                SELECT (
+                  CASE
+                    WHEN json_typeof(e.value)='boolean' THEN (e.value::text='true')::int::text ELSE e.value#>>'{}'
+                  END COLLATE "C"
+                ) AS t OFFSET 0
+              ) t
+              WHERE json_typeof(e.value) NOT IN ('object','array')
+            )
+          END,
+          r.room+CASE WHEN substr(r.steps,1,1)='o' THEN 0 WHEN substr(r.steps,1,1) IN ('s','l') THEN 2 ELSE 25 END,
+          r.place+(e.ordinality::int-1),
+          json_typeof(e.value)='null'
+            OR json_typeof(e.value)='string'
+              AND (
+                CASE
+                  WHEN json_typeof(e.value)='boolean' THEN (e.value::text='true')::int::text ELSE e.value#>>'{}'
+                END COLLATE "C"
+              )=''
+        FROM r
+          CROSS JOIN LATERAL (
+            SELECT (
+              SELECT m.value
+              FROM json_each(coalesce(r.object,d.source)) WITH ORDINALITY m
+              WHERE m.key~('^'||substr(r.steps,4,strpos(r.steps,';')-4)||'$') AND json_typeof(m.value)<>'null'
+              ORDER BY m.ordinality DESC
+              LIMIT 1
+            ) AS value OFFSET 0
+          ) m
+          CROSS JOIN LATERAL json_array_elements(
+            CASE
+              WHEN NOT substr(r.steps,3,1)='*' THEN json_build_array(m.value)
+              WHEN json_typeof(m.value)<>'array' THEN '[{}]'
+              ELSE m.value
+            END
+          ) WITH ORDINALITY e
+        WHERE true AND r.steps<>'' AND (e.ordinality::int-1)<=100
+      )
+      SELECT coalesce(value,'') AS value,
+        CASE
+          WHEN value IS NULL THEN 5
+          WHEN place=100 THEN 4
+          WHEN strpos(value,'nul-5c1e7b0a93d4f268')>0 THEN 3
+          WHEN octet_length(value)>room THEN 2
+          WHEN is_empty THEN 0
+          ELSE 1
+        END AS verdict
+      FROM r
+      WHERE steps=''
+    ) j ON true OFFSET 0
+) w
+WHERE w.verdict<=1
 ON CONFLICT DO NOTHING;
 
 -- find earlier job
@@ -10553,6 +11120,55 @@ WHERE EXISTS(SELECT 1 FROM quorate_replies WHERE execution_id=?1 AND call_id=?2 
 
 -- free key
 DELETE FROM quorate_replies WHERE execution_id=?1 AND call_id=?2 AND data=?3;
+
+-- free keys
+WITH w(id,definition,field,value) AS (VALUES (?,?,?,?))
+DELETE
+FROM quorate_keys
+WHERE execution_id=ANY(
+  ARRAY(
+    SELECT h.id
+    FROM (
+      SELECT (
+        SELECT k.execution_id
+        FROM quorate_keys k
+        WHERE k.name=(
+          SELECT f.name
+          FROM quorate_fields f
+          WHERE f.definition_id=w.definition AND f.field=w.field AND f.ready=1 AND f.is_unique=1
+        )
+          AND k.value=substr(w.value,2)
+      ) AS id
+      FROM w OFFSET 0
+    ) h
+    WHERE (SELECT 1 FROM executions e WHERE e.id COLLATE "C"=h.id) IS NULL
+  )
+);
+
+-- free keys
+WITH w(id,definition,field,value) AS (VALUES (?,?,?,?))
+DELETE
+FROM quorate_sorted_keys
+WHERE execution_id=ANY(
+  ARRAY(
+    SELECT h.id
+    FROM (
+      SELECT (
+        SELECT k.execution_id
+        FROM quorate_sorted_keys k
+        WHERE k.name=(
+          SELECT f.name
+          FROM quorate_sorted_fields f
+          WHERE f.definition_id=w.definition AND f.field=w.field AND f.ready=1 AND f.is_unique=1
+        )
+          AND k.value=substr(w.value,2)
+          AND k.is_unique=1
+      ) AS id
+      FROM w OFFSET 0
+    ) h
+    WHERE (SELECT 1 FROM executions e WHERE e.id COLLATE "C"=h.id) IS NULL
+  )
+);
 
 -- held-up runs
 SELECT l.value AS error,e.id AS id,e.version AS version,e.quorate_summary AS summary,
@@ -11231,6 +11847,12 @@ WHERE (
   SELECT f.name FROM quorate_fields f WHERE f.definition_id=? AND f.field=? AND f.ready=1 ORDER BY f.is_unique DESC LIMIT 1
 ) IS NOT NULL;
 
+-- key name
+SELECT 1 AS ready
+WHERE (
+  SELECT f.name FROM quorate_sorted_fields f WHERE f.definition_id=? AND f.field=? AND f.ready=1 ORDER BY f.is_unique DESC LIMIT 1
+) IS NOT NULL;
+
 -- keys at ids
 WITH v(x,lo,hi) AS (VALUES (substr(?,2),CAST(? AS BIGINT),CAST(? AS BIGINT))),k(z) AS (VALUES ('failed'),('done'))
 SELECT e.quorate_moved AS moved,e.id AS id
@@ -11322,6 +11944,9 @@ FROM w
 WHERE true
 ON CONFLICT(execution_id,name) DO UPDATE
 SET value=excluded.value;
+
+-- labels of a parked job
+SELECT CASE WHEN q.parked=1 AND q.exhausted_after=0 THEN q.exhausted_by END AS labels FROM quorate_inbox q WHERE q.seq=?;
 
 -- last event
 SELECT coalesce((SELECT seq FROM quorate_inbox ORDER BY seq DESC LIMIT 1),0) AS seq,
@@ -11575,6 +12200,27 @@ FROM (
       SELECT l.name,l.execution_id
       FROM quorate_labels l CROSS JOIN generate_series(1,(SELECT 1)) no_sort
       WHERE l.name=ANY(ARRAY[?]) AND l.value=?
+      ORDER BY l.name DESC,l.execution_id DESC
+    )
+  ) l
+    CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id COLLATE "C"=l.execution_id OFFSET 0) e
+  WHERE true AND e.quorate_list IN (?)
+  ORDER BY e.quorate_moved DESC,l.execution_id DESC
+  LIMIT ?
+) q
+  CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
+ORDER BY e.quorate_moved DESC,q.id COLLATE "C" DESC;
+
+-- list
+SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
+  e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token
+FROM (
+  SELECT e.id AS id
+  FROM (
+    (
+      SELECT l.name,l.execution_id
+      FROM quorate_labels l CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+      WHERE l.name=ANY(ARRAY[?]) AND l.value=?
       ORDER BY l.name,l.execution_id
     )
   ) l
@@ -11593,12 +12239,16 @@ FROM (
         )
     ) IN (?)
     AND e.definition_id=?
-    AND e.quorate_list IN (?)
+    AND (
+      SELECT 1
+      FROM quorate_labels t
+      WHERE t.execution_id=l.execution_id AND t.name||''='.expires' AND t.value||'' BETWEEN '0' AND ?
+    ) IS NULL
   ORDER BY l.name,l.execution_id
   LIMIT ?
 ) q
   CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
-ORDER BY e.id COLLATE "C";
+ORDER BY q.id COLLATE "C";
 
 -- list
 SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
@@ -11619,28 +12269,7 @@ FROM (
   LIMIT ?
 ) q
   CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
-ORDER BY e.id COLLATE "C";
-
--- list
-SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
-  e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token
-FROM (
-  SELECT e.id AS id
-  FROM (
-    (
-      SELECT l.name,l.execution_id
-      FROM quorate_labels l CROSS JOIN generate_series(1,(SELECT 1)) no_sort
-      WHERE l.name=ANY(ARRAY[?]) AND l.value=?
-      ORDER BY l.name,l.execution_id
-    )
-  ) l
-    CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id COLLATE "C"=l.execution_id OFFSET 0) e
-  WHERE true AND e.quorate_list IN (?)
-  ORDER BY e.quorate_moved DESC,l.execution_id DESC
-  LIMIT ?
-) q
-  CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
-ORDER BY e.quorate_moved DESC,e.id COLLATE "C" DESC;
+ORDER BY q.id COLLATE "C";
 
 -- list
 SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
@@ -11661,7 +12290,7 @@ FROM (
   LIMIT ?
 ) q
   CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
-ORDER BY e.id COLLATE "C";
+ORDER BY q.id COLLATE "C";
 
 -- list
 SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
@@ -11682,7 +12311,7 @@ FROM (
   LIMIT ?
 ) q
   CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
-ORDER BY e.id COLLATE "C";
+ORDER BY q.id COLLATE "C";
 
 -- list
 SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
@@ -11691,14 +12320,61 @@ FROM (
   SELECT e.id AS id FROM executions e WHERE true AND e.id COLLATE "C"<? AND e.id COLLATE "C">=? ORDER BY e.id COLLATE "C" LIMIT ?
 ) q
   CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
-ORDER BY e.id COLLATE "C";
+ORDER BY q.id COLLATE "C";
 
 -- list
 SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
   e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token
 FROM (SELECT e.id AS id FROM executions e WHERE true ORDER BY e.id COLLATE "C" LIMIT ?) q
   CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
-ORDER BY e.id COLLATE "C";
+ORDER BY q.id COLLATE "C";
+
+-- list
+WITH RECURSIVE d(x) AS (
+  SELECT (SELECT n.definition_id FROM executions n WHERE true ORDER BY n.definition_id LIMIT 1)
+  UNION ALL
+  SELECT (SELECT n.definition_id FROM executions n WHERE true AND n.definition_id>d.x ORDER BY n.definition_id LIMIT 1)
+  FROM d
+  WHERE d.x IS NOT NULL
+),
+  k(y) AS (VALUES (?))
+SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
+  e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token
+FROM (
+  SELECT e.id AS id
+  FROM d
+    CROSS JOIN k
+    CROSS JOIN LATERAL (
+      SELECT count(*)<5000 AS few
+      FROM (
+        SELECT p.id,p.quorate_moved
+        FROM executions p CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+        WHERE p.quorate_list=k.y AND p.definition_id=ANY(ARRAY[d.x]) AND p.id COLLATE "C"<? AND p.id COLLATE "C">=?
+        ORDER BY p.definition_id DESC,p.id COLLATE "C" DESC
+        LIMIT 5000
+      ) c
+    ) prefix
+    CROSS JOIN LATERAL (
+      (
+        SELECT p.id,p.quorate_moved
+        FROM executions p CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+        WHERE p.quorate_list=k.y AND p.definition_id=ANY(ARRAY[d.x]) AND prefix.few AND p.id COLLATE "C"<? AND p.id COLLATE "C">=?
+        ORDER BY p.definition_id DESC,p.id COLLATE "C" DESC
+        LIMIT 5000
+      )
+      UNION ALL (
+        SELECT p.id,p.quorate_moved
+        FROM executions p CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+        WHERE p.quorate_list=k.y AND p.definition_id=d.x AND NOT prefix.few AND p.id COLLATE "C"<? AND p.id COLLATE "C">=?
+        ORDER BY p.quorate_moved DESC,p.id COLLATE "C" DESC
+        LIMIT ?
+      )
+    ) e
+  ORDER BY e.quorate_moved DESC,e.id COLLATE "C" DESC
+  LIMIT ?
+) q
+  CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
+ORDER BY e.quorate_moved DESC,q.id COLLATE "C" DESC;
 
 -- list
 WITH RECURSIVE d(x) AS (
@@ -11757,54 +12433,7 @@ FROM (
   LIMIT ?
 ) q
   CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
-ORDER BY e.quorate_moved,e.id COLLATE "C";
-
--- list
-WITH RECURSIVE d(x) AS (
-  SELECT (SELECT n.definition_id FROM executions n WHERE true ORDER BY n.definition_id LIMIT 1)
-  UNION ALL
-  SELECT (SELECT n.definition_id FROM executions n WHERE true AND n.definition_id>d.x ORDER BY n.definition_id LIMIT 1)
-  FROM d
-  WHERE d.x IS NOT NULL
-),
-  k(y) AS (VALUES (?))
-SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
-  e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token
-FROM (
-  SELECT e.id AS id
-  FROM d
-    CROSS JOIN k
-    CROSS JOIN LATERAL (
-      SELECT count(*)<5000 AS few
-      FROM (
-        SELECT p.id,p.quorate_moved
-        FROM executions p CROSS JOIN generate_series(1,(SELECT 1)) no_sort
-        WHERE p.quorate_list=k.y AND p.definition_id=ANY(ARRAY[d.x]) AND p.id COLLATE "C"<? AND p.id COLLATE "C">=?
-        ORDER BY p.definition_id,p.id COLLATE "C"
-        LIMIT 5000
-      ) c
-    ) prefix
-    CROSS JOIN LATERAL (
-      (
-        SELECT p.id,p.quorate_moved
-        FROM executions p CROSS JOIN generate_series(1,(SELECT 1)) no_sort
-        WHERE p.quorate_list=k.y AND p.definition_id=ANY(ARRAY[d.x]) AND prefix.few AND p.id COLLATE "C"<? AND p.id COLLATE "C">=?
-        ORDER BY p.definition_id,p.id COLLATE "C"
-        LIMIT 5000
-      )
-      UNION ALL (
-        SELECT p.id,p.quorate_moved
-        FROM executions p CROSS JOIN generate_series(1,(SELECT 1)) no_sort
-        WHERE p.quorate_list=k.y AND p.definition_id=d.x AND NOT prefix.few AND p.id COLLATE "C"<? AND p.id COLLATE "C">=?
-        ORDER BY p.quorate_moved DESC,p.id COLLATE "C" DESC
-        LIMIT ?
-      )
-    ) e
-  ORDER BY e.quorate_moved DESC,e.id COLLATE "C" DESC
-  LIMIT ?
-) q
-  CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
-ORDER BY e.quorate_moved DESC,e.id COLLATE "C" DESC;
+ORDER BY e.quorate_moved,q.id COLLATE "C";
 
 -- list
 WITH RECURSIVE d(x) AS (
@@ -11835,7 +12464,7 @@ FROM (
   LIMIT ?
 ) q
   CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
-ORDER BY e.quorate_moved,e.id COLLATE "C";
+ORDER BY e.quorate_moved,q.id COLLATE "C";
 
 -- list
 WITH RECURSIVE d(x) AS (
@@ -11867,7 +12496,7 @@ FROM (
   LIMIT ?
 ) q
   CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
-ORDER BY e.quorate_moved,e.id COLLATE "C";
+ORDER BY e.quorate_moved,q.id COLLATE "C";
 
 -- list
 WITH RECURSIVE d(x) AS (
@@ -11895,7 +12524,7 @@ FROM (
   LIMIT ?
 ) q
   CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
-ORDER BY e.id COLLATE "C";
+ORDER BY q.id COLLATE "C";
 
 -- list
 WITH RECURSIVE d(x) AS (
@@ -11923,7 +12552,7 @@ FROM (
   LIMIT ?
 ) q
   CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
-ORDER BY e.id COLLATE "C";
+ORDER BY q.id COLLATE "C";
 
 -- list
 WITH RECURSIVE d(x) AS (
@@ -11951,7 +12580,7 @@ FROM (
   LIMIT ?
 ) q
   CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
-ORDER BY e.quorate_moved DESC,e.id COLLATE "C" DESC;
+ORDER BY e.quorate_moved DESC,q.id COLLATE "C" DESC;
 
 -- list
 WITH RECURSIVE d(x) AS (
@@ -11979,7 +12608,7 @@ FROM (
   LIMIT ?
 ) q
   CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
-ORDER BY e.quorate_moved,e.id COLLATE "C";
+ORDER BY e.quorate_moved,q.id COLLATE "C";
 
 -- list
 WITH RECURSIVE d(x) AS (
@@ -12028,7 +12657,7 @@ ORDER BY (
   FROM quorate_labels t
   WHERE t.execution_id=e.id COLLATE "C" AND t.name||''='.edited:'||e.definition_id
 ),
-  e.id COLLATE "C";
+  q.id COLLATE "C";
 
 -- list
 WITH d(x) AS (VALUES (?)),k(y) AS (VALUES (?))
@@ -12052,7 +12681,7 @@ FROM (
   LIMIT ?
 ) q
   CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
-ORDER BY e.quorate_moved DESC,e.id COLLATE "C" DESC;
+ORDER BY e.quorate_moved DESC,q.id COLLATE "C" DESC;
 
 -- list
 WITH d(x) AS (VALUES (?)),k(y) AS (VALUES (?))
@@ -12076,7 +12705,7 @@ FROM (
   LIMIT ?
 ) q
   CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
-ORDER BY e.quorate_moved,e.id COLLATE "C";
+ORDER BY e.quorate_moved,q.id COLLATE "C";
 
 -- list
 WITH d(x) AS (VALUES (?)),k(y) AS (VALUES (?))
@@ -12097,7 +12726,7 @@ FROM (
   LIMIT ?
 ) q
   CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
-ORDER BY e.id COLLATE "C";
+ORDER BY q.id COLLATE "C";
 
 -- list
 WITH d(x) AS (VALUES (?)),k(y) AS (VALUES (?))
@@ -12118,7 +12747,7 @@ FROM (
   LIMIT ?
 ) q
   CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
-ORDER BY e.id COLLATE "C";
+ORDER BY q.id COLLATE "C";
 
 -- list
 WITH d(x) AS (VALUES (?)),k(y) AS (VALUES (?))
@@ -12139,7 +12768,7 @@ FROM (
   LIMIT ?
 ) q
   CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
-ORDER BY e.quorate_moved DESC,e.id COLLATE "C" DESC;
+ORDER BY e.quorate_moved DESC,q.id COLLATE "C" DESC;
 
 -- list
 WITH d(x) AS (VALUES (?)),k(y) AS (VALUES (?))
@@ -12160,7 +12789,7 @@ FROM (
   LIMIT ?
 ) q
   CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
-ORDER BY e.quorate_moved,e.id COLLATE "C";
+ORDER BY e.quorate_moved,q.id COLLATE "C";
 
 -- list
 WITH d(x) AS (VALUES (?)),k(y) AS (VALUES (?))
@@ -12202,7 +12831,7 @@ ORDER BY (
   FROM quorate_labels t
   WHERE t.execution_id=e.id COLLATE "C" AND t.name||''='.edited:'||e.definition_id
 ),
-  e.id COLLATE "C";
+  q.id COLLATE "C";
 
 -- list
 WITH d(x) AS (VALUES (?)),k(y) AS (VALUES (?))
@@ -12244,7 +12873,7 @@ ORDER BY (
   FROM quorate_labels t
   WHERE t.execution_id=e.id COLLATE "C" AND t.name||''='.edited:'||e.definition_id
 ) DESC,
-  e.id COLLATE "C" DESC;
+  q.id COLLATE "C" DESC;
 
 -- list
 WITH d(x) AS (VALUES (?)),k(y) AS (VALUES (?))
@@ -12286,7 +12915,7 @@ ORDER BY (
   FROM quorate_labels t
   WHERE t.execution_id=e.id COLLATE "C" AND t.name||''='.edited:'||e.definition_id
 ) DESC,
-  e.id COLLATE "C" DESC;
+  q.id COLLATE "C" DESC;
 
 -- list
 WITH d(x) AS (VALUES (?)),k(y) AS (VALUES (?))
@@ -12328,7 +12957,80 @@ ORDER BY (
   FROM quorate_labels t
   WHERE t.execution_id=e.id COLLATE "C" AND t.name||''='.edited:'||e.definition_id
 ),
-  e.id COLLATE "C";
+  q.id COLLATE "C";
+
+-- list and load
+SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,'' AS summary,
+  e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token,e.data AS data
+FROM (
+  SELECT e.id AS id
+  FROM (
+    (
+      SELECT l.name,l.execution_id
+      FROM quorate_keys l CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+      WHERE l.name=ANY(
+        ARRAY[(
+          SELECT f.name
+          FROM quorate_fields f
+          WHERE f.definition_id=? AND f.field=? AND f.ready=1
+          ORDER BY f.is_unique DESC
+          LIMIT 1
+        )]
+      )
+        AND l.value=?
+      ORDER BY l.name DESC,l.execution_id DESC
+    )
+  ) l
+    CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id COLLATE "C"=l.execution_id OFFSET 0) e
+  WHERE true
+    AND e.definition_id=?
+    AND (
+      SELECT 1
+      FROM quorate_labels t
+      WHERE t.execution_id=l.execution_id AND t.name||''='.expires' AND t.value||'' BETWEEN '0' AND ?
+    ) IS NULL
+  ORDER BY l.name DESC,l.execution_id DESC
+  LIMIT ?
+) q
+  CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
+ORDER BY q.id COLLATE "C" DESC;
+
+-- list and load
+SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,'' AS summary,
+  e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token,e.data AS data
+FROM (
+  SELECT e.id AS id
+  FROM (
+    (
+      SELECT l.name,l.execution_id
+      FROM quorate_keys l CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+      WHERE l.name=ANY(
+        ARRAY[(
+          SELECT f.name
+          FROM quorate_fields f
+          WHERE f.definition_id=? AND f.field=? AND f.ready=1
+          ORDER BY f.is_unique DESC
+          LIMIT 1
+        )]
+      )
+        AND l.value=?
+      ORDER BY l.name DESC,l.execution_id DESC
+    )
+  ) l
+    CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id COLLATE "C"=l.execution_id OFFSET 0) e
+  WHERE true
+    AND e.definition_id=?
+    AND l.execution_id<?
+    AND (
+      SELECT 1
+      FROM quorate_labels t
+      WHERE t.execution_id=l.execution_id AND t.name||''='.expires' AND t.value||'' BETWEEN '0' AND ?
+    ) IS NULL
+  ORDER BY l.name DESC,l.execution_id DESC
+  LIMIT ?
+) q
+  CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
+ORDER BY q.id COLLATE "C" DESC;
 
 -- list and load
 SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,'' AS summary,
@@ -12353,12 +13055,12 @@ FROM (
     )
   ) l
     CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id COLLATE "C"=l.execution_id OFFSET 0) e
-  WHERE true AND e.definition_id=? AND e.quorate_list IN (?)
+  WHERE true AND e.definition_id=?
   ORDER BY l.name,l.execution_id
   LIMIT ?
 ) q
   CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
-ORDER BY e.id COLLATE "C";
+ORDER BY q.id COLLATE "C";
 
 -- list and load
 SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,'' AS summary,
@@ -12383,12 +13085,12 @@ FROM (
     )
   ) l
     CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id COLLATE "C"=l.execution_id OFFSET 0) e
-  WHERE true AND e.definition_id=? AND e.quorate_list IN (?) AND l.execution_id>?
+  WHERE true AND e.definition_id=? AND l.execution_id>?
   ORDER BY l.name,l.execution_id
   LIMIT ?
 ) q
   CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
-ORDER BY e.id COLLATE "C";
+ORDER BY q.id COLLATE "C";
 
 -- list and load
 SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,'' AS summary,
@@ -12418,12 +13120,53 @@ FROM (
         )
     ) IN (?)
     AND e.definition_id=?
-    AND e.quorate_list IN (?)
   ORDER BY l.name,l.execution_id
   LIMIT ?
 ) q
   CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
-ORDER BY e.id COLLATE "C";
+ORDER BY q.id COLLATE "C";
+
+-- list and load
+WITH d(x) AS (VALUES (?)),k(y) AS (VALUES (?))
+SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,'' AS summary,
+  e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token,e.data AS data
+FROM (
+  SELECT e.id AS id
+  FROM d
+    CROSS JOIN k
+    CROSS JOIN LATERAL (
+      SELECT p.id,p.quorate_moved
+      FROM executions p CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+      WHERE p.quorate_list=k.y AND p.definition_id=ANY(ARRAY[d.x])
+      ORDER BY p.definition_id DESC,p.id COLLATE "C" DESC
+      LIMIT ?
+    ) e
+  ORDER BY e.id COLLATE "C" DESC
+  LIMIT ?
+) q
+  CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
+ORDER BY q.id COLLATE "C" DESC;
+
+-- list and load
+WITH d(x) AS (VALUES (?)),k(y) AS (VALUES (?))
+SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,'' AS summary,
+  e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token,e.data AS data
+FROM (
+  SELECT e.id AS id
+  FROM d
+    CROSS JOIN k
+    CROSS JOIN LATERAL (
+      SELECT p.id,p.quorate_moved
+      FROM executions p CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+      WHERE p.quorate_list=k.y AND p.definition_id=ANY(ARRAY[d.x]) AND p.id COLLATE "C"<?
+      ORDER BY p.definition_id DESC,p.id COLLATE "C" DESC
+      LIMIT ?
+    ) e
+  ORDER BY e.id COLLATE "C" DESC
+  LIMIT ?
+) q
+  CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
+ORDER BY q.id COLLATE "C" DESC;
 
 -- list and load
 WITH d(x) AS (VALUES (?)),k(y) AS (VALUES (?))
@@ -12444,7 +13187,202 @@ FROM (
   LIMIT ?
 ) q
   CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
-ORDER BY e.id COLLATE "C";
+ORDER BY q.id COLLATE "C";
+
+-- list and load by key
+SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,'' AS summary,
+  e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token,e.data AS data,l.value AS sort_key
+FROM (
+  SELECT l.value,l.execution_id
+  FROM quorate_sorted_keys l CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+  WHERE l.name=(
+    SELECT f.name
+    FROM quorate_sorted_fields f
+    WHERE f.definition_id=? AND f.field=? AND f.ready=1
+    ORDER BY f.is_unique DESC
+    LIMIT 1
+  )
+    AND (l.value,l.execution_id)>(?,?)
+    AND l.value<?
+  ORDER BY l.value,l.execution_id
+) l
+  CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id COLLATE "C"=l.execution_id OFFSET 0) e
+WHERE true
+  AND e.definition_id=?
+  AND (
+    SELECT 1 FROM quorate_labels t WHERE t.execution_id=l.execution_id AND t.name||''='.expires' AND t.value||'' BETWEEN '0' AND ?
+  ) IS NULL
+ORDER BY l.value,l.execution_id
+LIMIT ?;
+
+-- list and load by key
+SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,'' AS summary,
+  e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token,e.data AS data,l.value AS sort_key
+FROM (
+  SELECT l.value,l.execution_id
+  FROM quorate_sorted_keys l CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+  WHERE l.name=(
+    SELECT f.name
+    FROM quorate_sorted_fields f
+    WHERE f.definition_id=? AND f.field=? AND f.ready=1
+    ORDER BY f.is_unique DESC
+    LIMIT 1
+  )
+    AND l.value>=?
+    AND (l.value,l.execution_id)<(?,?)
+  ORDER BY l.value DESC,l.execution_id DESC
+) l
+  CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id COLLATE "C"=l.execution_id OFFSET 0) e
+WHERE true
+  AND e.definition_id=?
+  AND (
+    SELECT 1 FROM quorate_labels t WHERE t.execution_id=l.execution_id AND t.name||''='.expires' AND t.value||'' BETWEEN '0' AND ?
+  ) IS NULL
+ORDER BY l.value DESC,l.execution_id DESC
+LIMIT ?;
+
+-- list and load by key
+SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,'' AS summary,
+  e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token,e.data AS data,l.value AS sort_key
+FROM (
+  SELECT l.value,l.execution_id
+  FROM quorate_sorted_keys l CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+  WHERE l.name=(
+    SELECT f.name
+    FROM quorate_sorted_fields f
+    WHERE f.definition_id=? AND f.field=? AND f.ready=1
+    ORDER BY f.is_unique DESC
+    LIMIT 1
+  )
+    AND l.value>=?
+    AND l.value<?
+  ORDER BY l.value DESC,l.execution_id DESC
+) l
+  CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id COLLATE "C"=l.execution_id OFFSET 0) e
+WHERE true
+  AND e.definition_id=?
+  AND (
+    SELECT 1 FROM quorate_labels t WHERE t.execution_id=l.execution_id AND t.name||''='.expires' AND t.value||'' BETWEEN '0' AND ?
+  ) IS NULL
+ORDER BY l.value DESC,l.execution_id DESC
+LIMIT ?;
+
+-- list and load by key
+SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,'' AS summary,
+  e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token,e.data AS data,l.value AS sort_key
+FROM (
+  SELECT l.value,l.execution_id
+  FROM quorate_sorted_keys l CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+  WHERE l.name=(
+    SELECT f.name
+    FROM quorate_sorted_fields f
+    WHERE f.definition_id=? AND f.field=? AND f.ready=1
+    ORDER BY f.is_unique DESC
+    LIMIT 1
+  )
+    AND l.value>=?
+    AND l.value<?
+  ORDER BY l.value,l.execution_id
+) l
+  CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id COLLATE "C"=l.execution_id OFFSET 0) e
+WHERE true
+  AND e.definition_id=?
+  AND (
+    SELECT 1 FROM quorate_labels t WHERE t.execution_id=l.execution_id AND t.name||''='.expires' AND t.value||'' BETWEEN '0' AND ?
+  ) IS NULL
+ORDER BY l.value,l.execution_id
+LIMIT ?;
+
+-- list by key
+SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
+  e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token,l.value AS sort_key
+FROM (
+  SELECT l.value,l.execution_id
+  FROM quorate_sorted_keys l CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+  WHERE l.name=(
+    SELECT f.name
+    FROM quorate_sorted_fields f
+    WHERE f.definition_id=? AND f.field=? AND f.ready=1
+    ORDER BY f.is_unique DESC
+    LIMIT 1
+  )
+    AND l.value>=?
+    AND l.value<?
+  ORDER BY l.value,l.execution_id
+) l
+  CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id COLLATE "C"=l.execution_id OFFSET 0) e
+WHERE true
+  AND e.definition_id=?
+  AND (
+    SELECT 1 FROM quorate_labels t WHERE t.execution_id=l.execution_id AND t.name||''='.expires' AND t.value||'' BETWEEN '0' AND ?
+  ) IS NULL
+ORDER BY l.value,l.execution_id
+LIMIT ?;
+
+-- list outbox
+SELECT seq FROM outbox WHERE seq>? ORDER BY seq LIMIT 1 OFFSET 9999;
+
+-- list outbox
+SELECT seq,(SELECT target_id FROM outbox o WHERE o.seq=s.seq) AS target,
+  (
+    SELECT CASE
+      WHEN substr(CAST(event AS TEXT),1,19)=chr(123)||'"quorate_sender":"'
+        THEN substr(substr(CAST(event AS TEXT),19+1,7801),1,nullif(strpos(substr(CAST(event AS TEXT),19+1,7801),'"'),0)-1)
+    END
+    FROM outbox o
+    WHERE o.seq=s.seq
+  ) AS sender,
+  (SELECT quorate_json(CAST(event AS TEXT),'id') FROM outbox o WHERE o.seq=s.seq) AS id,
+  (SELECT quorate_json(CAST(event AS TEXT),'kind') FROM outbox o WHERE o.seq=s.seq) AS kind,
+  (SELECT quorate_json(CAST(event AS TEXT),'created_time') FROM outbox o WHERE o.seq=s.seq) AS created,
+  (
+    SELECT seq||':'||encode(convert_to(coalesce(quorate_json(CAST(event AS TEXT),'id'),''),'UTF8'),'hex')
+    FROM outbox o
+    WHERE o.seq=s.seq
+  ) AS mark,
+  (
+    SELECT CASE WHEN octet_length(CAST(event AS TEXT))<=16384 THEN CAST(event AS TEXT) END FROM outbox o WHERE o.seq=s.seq
+  ) AS event,
+  (
+    SELECT (
+      SELECT definition_id
+      FROM executions e
+      WHERE e.id=CASE
+        WHEN substr(CAST(event AS TEXT),1,19)=chr(123)||'"quorate_sender":"'
+          THEN substr(substr(CAST(event AS TEXT),19+1,7801),1,nullif(strpos(substr(CAST(event AS TEXT),19+1,7801),'"'),0)-1)
+      END
+    )
+    FROM outbox o
+    WHERE o.seq=s.seq
+  ) AS definition
+FROM (
+  SELECT seq
+  FROM (
+    SELECT seq,
+      CASE
+        WHEN (?1='' OR target_id=?1)
+          AND (
+            ?2=''
+              OR CASE
+                WHEN substr(CAST(event AS TEXT),1,19)=chr(123)||'"quorate_sender":"'
+                  THEN substr(
+                    substr(CAST(event AS TEXT),19+1,7801),1,nullif(strpos(substr(CAST(event AS TEXT),19+1,7801),'"'),0)-1
+                  )
+              END=?2
+          )
+          THEN 1
+        ELSE 0
+      END AS is_selected
+    FROM outbox
+    WHERE seq>?3
+    ORDER BY seq
+    LIMIT 10000
+  ) w
+  WHERE is_selected=1
+  ORDER BY seq
+  LIMIT ?4
+) s
+ORDER BY seq;
 
 -- load
 WITH w(id) AS (SELECT unnest((SELECT ?)))
@@ -12477,6 +13415,32 @@ FROM w
   ) e ON true
 WHERE (
   SELECT f.name FROM quorate_fields f WHERE f.definition_id=w.definition AND f.field=w.field AND f.ready=1 AND f.is_unique=1
+) IS NOT NULL;
+
+-- load by key
+WITH w(n,definition,field,value) AS (VALUES (?,?,?,?))
+SELECT w.n AS n,e.id AS id,e.version AS version,e.commit_token AS token,e.definition_id AS definition,
+  e.quorate_created AS created,e.quorate_moved AS moved,e.data AS data
+FROM w
+  LEFT JOIN LATERAL (
+    SELECT *
+    FROM executions x
+    WHERE x.id COLLATE "C"=(
+      SELECT k.execution_id
+      FROM quorate_sorted_keys k
+      WHERE k.name=(
+        SELECT f.name
+        FROM quorate_sorted_fields f
+        WHERE f.definition_id=w.definition AND f.field=w.field AND f.ready=1 AND f.is_unique=1
+      )
+        AND k.value=substr(w.value,2)
+        AND k.is_unique=1
+    ) OFFSET 0
+  ) e ON true
+WHERE (
+  SELECT f.name
+  FROM quorate_sorted_fields f
+  WHERE f.definition_id=w.definition AND f.field=w.field AND f.ready=1 AND f.is_unique=1
 ) IS NOT NULL;
 
 -- load for event
@@ -12567,6 +13531,12 @@ SELECT e.id AS id,e.version AS version,e.commit_token AS token,e.quorate_before 
   e.definition_id AS definition,
   (SELECT l.value FROM quorate_labels l WHERE l.execution_id=w.id COLLATE "C" AND l.name||''='.expires') AS expires
 FROM w JOIN executions e ON e.id=ANY(ARRAY[w.id]);
+
+-- loop reports
+SELECT 1 AS one FROM quorate_replies WHERE execution_id='quorate/loops' AND expires+0<CAST(?1 AS BIGINT)/1000 LIMIT 1;
+
+-- loop reports
+SELECT data AS data FROM quorate_replies WHERE execution_id='quorate/loops' AND NOT (expires+0<CAST(?1 AS BIGINT)/1000) LIMIT 1000;
 
 -- lose
 WITH w(id,mark,event) AS (SELECT unnest((SELECT ?)),unnest(?),unnest(?))
@@ -12841,6 +13811,13 @@ WHERE k.name>?
 ORDER BY k.name
 LIMIT 1;
 
+-- next keys
+SELECT k.name AS name,(SELECT 1 FROM quorate_sorted_fields f WHERE f.name=k.name) AS declared
+FROM quorate_sorted_keys k CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+WHERE k.name>?
+ORDER BY k.name
+LIMIT 1;
+
 -- note cancellation
 INSERT INTO quorate_replies(execution_id,call_id,expires,data) VALUES(?1,?2,?3,?4) ON CONFLICT DO NOTHING;
 
@@ -13001,6 +13978,9 @@ ORDER BY due,seq
 LIMIT ?;
 
 -- on call
+SELECT execution_id,value FROM quorate_labels WHERE execution_id=? AND name='.expires';
+
+-- on call
 SELECT idx AS idx,entry AS entry
 FROM trace
 WHERE execution_id=? AND entry LIKE '%"executions":%' AND entry NOT LIKE '%"action":"erase"%'
@@ -13063,19 +14043,36 @@ SELECT name,value FROM quorate_labels WHERE execution_id=?;
 -- outbox page
 SELECT seq,(SELECT CAST(event AS TEXT) FROM outbox o WHERE o.seq=p.seq) AS event,
   (
+    SELECT 'r'||encode(
+      convert_to(
+        coalesce(
+          CASE
+            WHEN substr(CAST(event AS TEXT),1,19)=chr(123)||'"quorate_sender":"'
+              THEN substr(substr(CAST(event AS TEXT),19+1,7801),1,nullif(strpos(substr(CAST(event AS TEXT),19+1,7801),'"'),0)-1)
+          END,
+            ''
+        ),
+          'UTF8'
+      ),
+        'hex'
+    )
+    FROM outbox o
+    WHERE o.seq=p.seq
+  ) AS record,
+  (
     SELECT seq||':'||encode(convert_to(coalesce(quorate_json(CAST(event AS TEXT),'id'),''),'UTF8'),'hex')
     FROM outbox o
     WHERE o.seq=p.seq
   ) AS mark
 FROM (
-  SELECT seq,sum(size) OVER (ORDER BY seq)-size AS ahead
+  SELECT seq,sum(size) OVER (ORDER BY seq)-size AS bytes_before
   FROM (
     SELECT seq,octet_length(CAST(event AS TEXT)) AS size
     FROM outbox
     WHERE coalesce(target_id,'')=? AND seq=ANY(CAST(string_to_array(?,',') AS bigint[]))
   ) s
 ) p
-WHERE ahead<1048576
+WHERE bytes_before<1048576
 ORDER BY seq;
 
 -- outlines of events
@@ -13249,6 +14246,41 @@ SELECT n,is_own,seq
 FROM (
   SELECT row_number() OVER (ORDER BY seq) AS n,is_own,seq
   FROM (
+    SELECT seq,
+      CASE
+        WHEN coalesce(target_id,'')=?
+          AND 'r'||encode(
+            convert_to(
+              coalesce(
+                CASE
+                  WHEN substr(CAST(event AS TEXT),1,19)=chr(123)||'"quorate_sender":"'
+                    THEN substr(
+                      substr(CAST(event AS TEXT),19+1,7801),1,nullif(strpos(substr(CAST(event AS TEXT),19+1,7801),'"'),0)-1
+                    )
+                END,
+                  ''
+              ),
+                'UTF8'
+            ),
+              'hex'
+          ) NOT IN (SELECT unnest(string_to_array(?,',')))
+          THEN 1
+        ELSE 0
+      END AS is_own
+    FROM outbox
+    WHERE seq>?
+    ORDER BY seq
+    LIMIT 1000
+  ) w
+) x
+WHERE is_own=1 OR n=1000
+ORDER BY n;
+
+-- poll outbox
+SELECT n,is_own,seq
+FROM (
+  SELECT row_number() OVER (ORDER BY seq) AS n,is_own,seq
+  FROM (
     SELECT seq,CASE WHEN coalesce(target_id,'')=? THEN 1 ELSE 0 END AS is_own FROM outbox WHERE seq>? ORDER BY seq LIMIT 1000
   ) w
 ) x
@@ -13333,6 +14365,20 @@ WHERE name||''=?1
     ARRAY(
       SELECT k.execution_id
       FROM quorate_keys k CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+      WHERE k.name=?1
+      ORDER BY k.value,k.execution_id
+      LIMIT 250
+    )
+  );
+
+-- purge keys
+DELETE
+FROM quorate_sorted_keys
+WHERE name||''=?1
+  AND execution_id=ANY(
+    ARRAY(
+      SELECT k.execution_id
+      FROM quorate_sorted_keys k CROSS JOIN generate_series(1,(SELECT 1)) no_sort
       WHERE k.name=?1
       ORDER BY k.value,k.execution_id
       LIMIT 250
@@ -14126,6 +15172,9 @@ WHERE (SELECT 1 FROM quorate_received r WHERE r.execution_id=w.id LIMIT 1)=1
 -- release keys
 WITH w(id) AS (VALUES (?)) DELETE FROM quorate_keys WHERE execution_id=ANY(ARRAY(SELECT id FROM w));
 
+-- release keys
+WITH w(id) AS (VALUES (?)) DELETE FROM quorate_sorted_keys WHERE execution_id=ANY(ARRAY(SELECT id FROM w));
+
 -- relist
 UPDATE executions
 SET version=?9,quorate_before=commit_token,commit_token=?3,quorate_listed=?9,quorate_summary=?4,data=?5,definition_id=?6,
@@ -14277,6 +15326,9 @@ WHERE executions.id=ANY(ARRAY[w.id])
   AND (w.at=executions.version||':'||executions.commit_token OR w.at=executions.version::text)
   AND (SELECT 1 FROM processed_events p WHERE p.execution_id=w.id AND p.event_id=w.new_event LIMIT 1) IS NULL
 RETURNING executions.id;
+
+-- remaining messages
+SELECT seq FROM outbox WHERE coalesce(target_id,'')=? AND seq=ANY(CAST(string_to_array(?,',') AS bigint[]));
 
 -- renew keys
 WITH w(token,old) AS (SELECT unnest((SELECT ?)),unnest(?))
@@ -14542,14 +15594,8 @@ SELECT CASE
     THEN 1
   ELSE 0
 END AS is_open,
-  q.parked AS is_parked,
-  (
-    SELECT CAST(json_object_agg(l.name,l.value) AS TEXT)
-    FROM quorate_labels l
-    WHERE l.execution_id=q.execution_id AND l.name NOT LIKE '.%'
-  ) AS labels,
-  q.was_due AS tried,CASE WHEN q.parked=1 AND q.exhausted_after=0 THEN q.exhausted_by END AS parked_labels,seq AS seq,
-  definition_id AS definition,execution_id AS id,due AS due,name AS name,event AS event,
+  q.parked AS is_parked,CASE WHEN q.parked=1 AND q.exhausted_after=0 THEN q.exhausted_by END AS labels,q.was_due AS tried,
+  seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,event AS event,
   CASE WHEN slot<0 THEN arrived END AS arrived,exhausted_after AS exhausted_after,exhausted_by AS exhausted_by,
   attempts AS attempts,crashes AS crashes,replayed AS replayed,retry_at AS retry_at,error AS error,max_attempts AS max_attempts,
   earlier_errors AS earlier_errors,was_due AS was_due
@@ -14577,11 +15623,7 @@ FROM v
 -- rows at ids
 WITH v(x,lo,hi) AS (VALUES (substr(?,2),CAST(? AS BIGINT),CAST(? AS BIGINT))),k(z) AS (VALUES ('failed'))
 SELECT h.finished AS finished,h.execution_id AS id,h.place AS place,h.definition_id AS definition,h.ending AS ending,
-  h.data AS data,
-  (
-    SELECT CAST(json_object_agg(l.name,l.value) AS TEXT) FROM quorate_labels l WHERE l.execution_id=v.x AND l.name NOT LIKE '.%'
-  ) AS labels,
-  h.parent AS parent
+  h.data AS data,h.parent AS parent
 FROM v
   CROSS JOIN k
   CROSS JOIN LATERAL (
@@ -14652,14 +15694,8 @@ SELECT CASE
     THEN 1
   ELSE 0
 END AS is_open,
-  q.parked AS is_parked,
-  (
-    SELECT CAST(json_object_agg(l.name,l.value) AS TEXT)
-    FROM quorate_labels l
-    WHERE l.execution_id=q.execution_id AND l.name NOT LIKE '.%'
-  ) AS labels,
-  q.was_due AS tried,CASE WHEN q.parked=1 AND q.exhausted_after=0 THEN q.exhausted_by END AS parked_labels,seq AS seq,
-  definition_id AS definition,execution_id AS id,due AS due,name AS name,event AS event,
+  q.parked AS is_parked,CASE WHEN q.parked=1 AND q.exhausted_after=0 THEN q.exhausted_by END AS labels,q.was_due AS tried,
+  seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,event AS event,
   CASE WHEN slot<0 THEN arrived END AS arrived,exhausted_after AS exhausted_after,exhausted_by AS exhausted_by,
   attempts AS attempts,crashes AS crashes,replayed AS replayed,retry_at AS retry_at,error AS error,max_attempts AS max_attempts,
   earlier_errors AS earlier_errors,was_due AS was_due
@@ -14687,11 +15723,7 @@ FROM v
 -- rows at ids
 WITH v(x,lo,hi) AS (VALUES (substr(?,2),CAST(? AS BIGINT),CAST(? AS BIGINT))),k(z) AS (VALUES ('failed'),('done'))
 SELECT h.finished AS finished,h.execution_id AS id,h.place AS place,h.definition_id AS definition,h.ending AS ending,
-  h.data AS data,
-  (
-    SELECT CAST(json_object_agg(l.name,l.value) AS TEXT) FROM quorate_labels l WHERE l.execution_id=v.x AND l.name NOT LIKE '.%'
-  ) AS labels,
-  h.parent AS parent
+  h.data AS data,h.parent AS parent
 FROM v
   CROSS JOIN k
   CROSS JOIN LATERAL (
@@ -14762,14 +15794,8 @@ SELECT CASE
     THEN 1
   ELSE 0
 END AS is_open,
-  q.parked AS is_parked,
-  (
-    SELECT CAST(json_object_agg(l.name,l.value) AS TEXT)
-    FROM quorate_labels l
-    WHERE l.execution_id=q.execution_id AND l.name NOT LIKE '.%'
-  ) AS labels,
-  q.was_due AS tried,CASE WHEN q.parked=1 AND q.exhausted_after=0 THEN q.exhausted_by END AS parked_labels,seq AS seq,
-  definition_id AS definition,execution_id AS id,due AS due,name AS name,event AS event,
+  q.parked AS is_parked,CASE WHEN q.parked=1 AND q.exhausted_after=0 THEN q.exhausted_by END AS labels,q.was_due AS tried,
+  seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,event AS event,
   CASE WHEN slot<0 THEN arrived END AS arrived,exhausted_after AS exhausted_after,exhausted_by AS exhausted_by,
   attempts AS attempts,crashes AS crashes,replayed AS replayed,retry_at AS retry_at,error AS error,max_attempts AS max_attempts,
   earlier_errors AS earlier_errors,was_due AS was_due
@@ -14787,11 +15813,7 @@ FROM v CROSS JOIN LATERAL (SELECT * FROM executions e WHERE e.id COLLATE "C"=v.x
 -- rows of jobs
 WITH v(x,y) AS (VALUES (substr(?,2),CAST(? AS BIGINT))),k(z) AS (VALUES ('done'),('failed'))
 SELECT h.finished AS finished,h.execution_id AS id,h.place AS place,h.definition_id AS definition,h.ending AS ending,
-  h.data AS data,
-  (
-    SELECT CAST(json_object_agg(l.name,l.value) AS TEXT) FROM quorate_labels l WHERE l.execution_id=v.x AND l.name NOT LIKE '.%'
-  ) AS labels,
-  h.parent AS parent
+  h.data AS data,h.parent AS parent
 FROM v
   CROSS JOIN k
   CROSS JOIN LATERAL (SELECT * FROM quorate_history h WHERE h.execution_id=v.x AND h.ending=k.z AND h.place=v.y OFFSET 0) h;
@@ -14825,8 +15847,50 @@ WHERE token||''>=?1 AND token||''<?2;
 SELECT seq,0 AS is_end
 FROM (
   SELECT seq
-  FROM (SELECT seq,target_id FROM outbox WHERE seq>? ORDER BY seq LIMIT 10000) w
-  WHERE coalesce(target_id,'')=?
+  FROM (
+    SELECT seq,
+      CASE
+        WHEN coalesce(target_id,'')=?
+          AND 'r'||encode(
+            convert_to(
+              coalesce(
+                CASE
+                  WHEN substr(CAST(event AS TEXT),1,19)=chr(123)||'"quorate_sender":"'
+                    THEN substr(
+                      substr(CAST(event AS TEXT),19+1,7801),1,nullif(strpos(substr(CAST(event AS TEXT),19+1,7801),'"'),0)-1
+                    )
+                END,
+                  ''
+              ),
+                'UTF8'
+            ),
+              'hex'
+          ) NOT IN (SELECT unnest(string_to_array(?,',')))
+          THEN 1
+        ELSE 0
+      END AS is_own
+    FROM outbox
+    WHERE seq>?
+    ORDER BY seq
+    LIMIT 10000
+  ) w
+  WHERE is_own=1
+  ORDER BY seq
+  LIMIT 1000
+) own
+UNION ALL
+SELECT seq,1
+FROM (SELECT seq FROM outbox WHERE seq>? ORDER BY seq LIMIT 1 OFFSET 9999) e
+ORDER BY 1;
+
+-- scan outbox
+SELECT seq,0 AS is_end
+FROM (
+  SELECT seq
+  FROM (
+    SELECT seq,CASE WHEN coalesce(target_id,'')=? THEN 1 ELSE 0 END AS is_own FROM outbox WHERE seq>? ORDER BY seq LIMIT 10000
+  ) w
+  WHERE is_own=1
   ORDER BY seq
   LIMIT 1000
 ) own
@@ -15733,6 +16797,76 @@ WHERE seq=ANY(
   )
 );
 
+-- store queues by name
+SELECT count(*) OVER () AS n,value,execution_id
+FROM (
+  SELECT value,execution_id
+  FROM quorate_labels
+  WHERE name='.expires' AND value>'' AND value<=?1
+  ORDER BY value,execution_id
+  LIMIT ?2
+) x
+ORDER BY value,execution_id
+LIMIT 1;
+
+-- store queues by name
+SELECT n,total,definition,execution_id,path,fire_at
+FROM (
+  SELECT *
+  FROM (
+    SELECT r.*,count(*) OVER (PARTITION BY definition,path) AS n,count(*) OVER () AS total,
+      row_number() OVER (PARTITION BY definition,path ORDER BY fire_at,execution_id,path) AS place
+    FROM (
+      SELECT fire_at,execution_id,path,
+        coalesce((SELECT definition_id FROM executions e WHERE e.id=t.execution_id),'') AS definition
+      FROM (
+        SELECT *
+        FROM (SELECT fire_at,execution_id,path FROM timers WHERE fire_at<=?1 ORDER BY fire_at,execution_id,path LIMIT 1000) oldest
+        UNION
+        SELECT *
+        FROM (
+          SELECT fire_at,execution_id,path
+          FROM timers
+          WHERE fire_at<=?1
+          ORDER BY fire_at DESC,execution_id DESC,path DESC
+          LIMIT 1000
+        ) newest
+      ) t
+    ) r
+  ) c
+  WHERE place=1
+  ORDER BY fire_at,execution_id,path
+  LIMIT 20
+) q;
+
+-- store queues by name
+SELECT n,total,target,(SELECT quorate_json(CAST(event AS TEXT),'created_time') FROM outbox o WHERE o.seq=q.seq) AS created,
+  (
+    SELECT CASE
+      WHEN substr(CAST(event AS TEXT),1,19)=chr(123)||'"quorate_sender":"'
+        THEN substr(substr(CAST(event AS TEXT),19+1,7801),1,nullif(strpos(substr(CAST(event AS TEXT),19+1,7801),'"'),0)-1)
+    END
+    FROM outbox o
+    WHERE o.seq=q.seq
+  ) AS sender
+FROM (
+  SELECT *
+  FROM (
+    SELECT r.*,count(*) OVER (PARTITION BY target) AS n,count(*) OVER () AS total,
+      row_number() OVER (PARTITION BY target ORDER BY seq) AS place
+    FROM (
+      SELECT *
+      FROM (SELECT seq,coalesce(target_id,'') AS target FROM outbox ORDER BY seq LIMIT 1000) oldest
+      UNION
+      SELECT *
+      FROM (SELECT seq,coalesce(target_id,'') AS target FROM outbox ORDER BY seq DESC LIMIT 1000) newest
+    ) r
+  ) c
+  WHERE place=1
+  ORDER BY seq
+  LIMIT 20
+) q;
+
 -- store timers
 SELECT execution_id AS id,path AS path,fire_at AS fire_at FROM timers WHERE execution_id=? ORDER BY execution_id,path LIMIT ?;
 
@@ -16428,24 +17562,204 @@ SET token=excluded.token
 RETURNING token AS quorate_verdict;
 
 -- verify keys
-SELECT list AS list,id AS id,octet_length(v) AS size,
-  (SELECT min(k.execution_id) FROM quorate_keys k WHERE k.name=?1 AND k.value=m.v) AS holder
-FROM (
-  SELECT list,id,
+SELECT w.list AS list,w.id AS id,coalesce(max(w.verdict),0) AS verdict,
+  min(
     CASE
-      WHEN (SELECT 1 FROM quorate_keys k WHERE k.execution_id=e.id AND k.name||''=?1) IS NULL
-        THEN nullif(quorate_json(quorate_json(data,'context'),?2),'')
-    END AS v
+      WHEN ?1>='u' AND w.verdict=1
+        THEN nullif((SELECT k.execution_id FROM quorate_keys k WHERE k.name=?1 AND k.value=w.value),w.id)
+    END
+  ) AS holder,
+  count(DISTINCT w.value) AS wanted,
+  count(
+    DISTINCT (SELECT k.value FROM quorate_keys k WHERE k.execution_id=w.id AND k.name||''=?1 AND k.value||''=w.value)
+  ) AS matching,
+  (SELECT count(*) FROM quorate_keys k WHERE k.execution_id=w.id AND k.name||''=?1) AS stored
+FROM (
+  SELECT d.list,d.id,j.value COLLATE "C" AS value,j.verdict
   FROM (
-    SELECT x.quorate_list AS list,x.id COLLATE "C" AS id,x.data AS data
-    FROM executions x CROSS JOIN generate_series(1,(SELECT 1)) no_sort
-    WHERE x.definition_id=(SELECT definition_id COLLATE "default" FROM quorate_fields WHERE name=?1 AND ready=0)
-      AND (x.quorate_list,x.id COLLATE "C")>(?3,substr(?4,2))
-    ORDER BY x.quorate_list,x.id COLLATE "C"
-    LIMIT 250
-  ) e OFFSET 0
-) m
-ORDER BY list,id;
+    SELECT list,id,
+      CASE
+        quorate_json_type(data,'context')
+        WHEN 'object' THEN quorate_json(replace(replace(data,'\\','\u005c'),'\u0000','nul-5c1e7b0a93d4f268'),'context')::json
+      END AS source
+    FROM (
+      SELECT x.quorate_list AS list,x.id COLLATE "C" AS id,x.data AS data
+      FROM executions x CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+      WHERE x.definition_id=(
+        SELECT definition_id COLLATE "default"
+        FROM quorate_fields
+        WHERE name=?1 AND (SELECT 1 FROM quorate_keys_checked c WHERE c.name=?1 AND c.has_gaps*?5=0) IS NULL
+      )
+        AND (x.quorate_list,x.id COLLATE "C")>(?3,substr(?4,2))
+      ORDER BY x.quorate_list,x.id COLLATE "C"
+      LIMIT 250
+    ) x OFFSET 0
+  ) d
+    LEFT JOIN LATERAL (
+      SELECT v AS value,CASE WHEN strpos(v,'nul-5c1e7b0a93d4f268')>0 THEN 3 WHEN octet_length(v)>… THEN 2 ELSE 1 END AS verdict
+      FROM (
+        SELECT (
+          SELECT nullif(m.value,'')
+          FROM json_each_text(d.source) WITH ORDINALITY m
+          WHERE lower(m.key COLLATE "C")=lower(?2 COLLATE "C") AND m.value IS NOT NULL
+          ORDER BY m.ordinality DESC
+          LIMIT 1
+        ) AS v OFFSET 0
+      ) p
+      WHERE v IS NOT NULL
+    ) j ON true OFFSET 0
+) w
+GROUP BY w.list,w.id
+ORDER BY w.list,w.id;
+
+-- verify keys
+SELECT w.list AS list,w.id AS id,coalesce(max(w.verdict),0) AS verdict,
+  min(
+    CASE
+      WHEN ?1>='u' AND w.verdict=1
+        THEN nullif((SELECT k.execution_id FROM quorate_sorted_keys k WHERE k.name=?1 AND k.value=w.value AND k.is_unique=1),w.id)
+    END
+  ) AS holder,
+  count(DISTINCT w.value) AS wanted,
+  count(
+    DISTINCT (SELECT k.value FROM quorate_sorted_keys k WHERE k.execution_id=w.id AND k.name||''=?1 AND k.value||''=w.value)
+  ) AS matching,
+  (SELECT count(*) FROM quorate_sorted_keys k WHERE k.execution_id=w.id AND k.name||''=?1) AS stored
+FROM (
+  SELECT d.list,d.id,j.value COLLATE "C" AS value,j.verdict
+  FROM (
+    SELECT list,id,
+      CASE
+        quorate_json_type(data,'context')
+        WHEN 'object' THEN quorate_json(replace(replace(data,'\\','\u005c'),'\u0000','nul-5c1e7b0a93d4f268'),'context')::json
+      END AS source
+    FROM (
+      SELECT x.quorate_list AS list,x.id COLLATE "C" AS id,x.data AS data
+      FROM executions x CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+      WHERE x.definition_id=(
+        SELECT definition_id COLLATE "default"
+        FROM quorate_sorted_fields
+        WHERE name=?1 AND (SELECT 1 FROM quorate_keys_checked c WHERE c.name=?1 AND c.has_gaps*?5=0) IS NULL
+      )
+        AND (x.quorate_list,x.id COLLATE "C")>(?3,substr(?4,2))
+      ORDER BY x.quorate_list,x.id COLLATE "C"
+      LIMIT 250
+    ) x OFFSET 0
+  ) d
+    LEFT JOIN LATERAL (
+      WITH RECURSIVE r(steps,object,value,room,place,is_empty) AS (
+        SELECT ?2 COLLATE "C",NULL::json,'' COLLATE "C",1024,0,true
+        UNION ALL
+        SELECT substr(r.steps,strpos(r.steps,';')+1),
+          CASE WHEN substr(r.steps,1,1)='o' THEN CASE json_typeof(e.value) WHEN 'object' THEN e.value ELSE '{}' END END,
+          CASE
+            WHEN substr(r.steps,1,1)='o' THEN r.value
+            ELSE r.value||(
+              SELECT CASE
+                WHEN substr(r.steps,1,1) IN ('s','l')
+                  THEN replace(
+                    coalesce(CASE substr(r.steps,1,1) WHEN 'l' THEN lower(t) ELSE t END,''),chr(1),chr(1)||chr(2)
+                  )||chr(1)||chr(1)
+                WHEN substr(r.steps,1,1)='t'
+                  THEN (
+                    SELECT CAST(
+                      20000000000000+CAST(substr(r.steps,2,1)||'1' AS BIGINT)*(
+                        (
+                          make_date(
+                            substr(z,1,4)::int+400,substr(z,6,2)::int,1
+                          )-make_date(401,1,1)+CAST(substr(z,9,2) AS BIGINT)-1
+                        )*86400+CAST(substr(z,12,2) AS BIGINT)*3600+CAST(substr(z,15,2) AS BIGINT)*60+CAST(substr(z,18,2) AS BIGINT)-CAST(
+                          substr(z,length(z)-5,1)||'60' AS BIGINT
+                        )*(
+                          CAST(substr(z,length(z)-4,2) AS BIGINT)*60+CAST(substr(z,length(z)-1,2) AS BIGINT)
+                        )
+                      ) AS TEXT
+                    )||CAST(
+                      20000000000+CAST(substr(r.steps,2,1)||'1' AS BIGINT)*CAST(
+                        substr(ltrim(substr(z,20,length(z)-25),'.')||'000000000',1,9) AS BIGINT
+                      ) AS TEXT
+                    )
+                    FROM (SELECT replace(coalesce(t,'0001-01-01T00:00:00Z'),'Z','+00:00') AS z OFFSET 0) z
+                    WHERE z~'^\d{4}-(0[1-9]|1[0-2])-(0[1-9]|[12]\d|3[01])T([01]\d|2[0-4]):[0-5]\d:[0-5]\d\.?\d*[-+]\d\d:\d\d$'
+                  )
+                WHEN NOT json_typeof(e.value)='string'
+                  THEN (
+                    SELECT CASE
+                      WHEN digits LIKE '0%' THEN '2000000000000020000000000'
+                      WHEN abs(power)<=400
+                        THEN CAST(
+                          20000000000000+sign*(CAST(500+power AS BIGINT)*10000000000+CAST(substr(digits,1,10) AS BIGINT)) AS TEXT
+                        )||CAST(20000000000+sign*CAST(substr(digits,11,10) AS BIGINT) AS TEXT)
+                    END
+                    FROM (
+                      SELECT sign,ltrim(replace(mantissa,'.',''),'0')||'00000000000000000000' AS digits,
+                        exponent+strpos(mantissa||'.','.')-1-length(replace(mantissa,'.',''))+length(
+                          ltrim(replace(mantissa,'.',''),'0')
+                        ) AS power
+                      FROM (
+                        SELECT sign,substr(n,1,strpos(n||'e','e')-1) AS mantissa,
+                          coalesce(CAST(nullif(substr(n,strpos(n||'e','e')+1),'') AS NUMERIC),0) AS exponent
+                        FROM (
+                          SELECT ltrim(lower(coalesce(t,'0')),'-') AS n,
+                            CASE WHEN t LIKE '-%' THEN -1 ELSE 1 END*CAST(substr(r.steps,2,1)||'1' AS BIGINT) AS sign OFFSET 0
+                        ) a OFFSET 0
+                      ) b OFFSET 0
+                    ) c
+                  )
+              END
+              FROM (
+                SELECT (
+                  CASE
+                    WHEN json_typeof(e.value)='boolean' THEN (e.value::text='true')::int::text ELSE e.value#>>'{}'
+                  END COLLATE "C"
+                ) AS t OFFSET 0
+              ) t
+              WHERE json_typeof(e.value) NOT IN ('object','array')
+            )
+          END,
+          r.room+CASE WHEN substr(r.steps,1,1)='o' THEN 0 WHEN substr(r.steps,1,1) IN ('s','l') THEN 2 ELSE 25 END,
+          r.place+(e.ordinality::int-1),
+          json_typeof(e.value)='null'
+            OR json_typeof(e.value)='string'
+              AND (
+                CASE
+                  WHEN json_typeof(e.value)='boolean' THEN (e.value::text='true')::int::text ELSE e.value#>>'{}'
+                END COLLATE "C"
+              )=''
+        FROM r
+          CROSS JOIN LATERAL (
+            SELECT (
+              SELECT m.value
+              FROM json_each(coalesce(r.object,d.source)) WITH ORDINALITY m
+              WHERE m.key~('^'||substr(r.steps,4,strpos(r.steps,';')-4)||'$') AND json_typeof(m.value)<>'null'
+              ORDER BY m.ordinality DESC
+              LIMIT 1
+            ) AS value OFFSET 0
+          ) m
+          CROSS JOIN LATERAL json_array_elements(
+            CASE
+              WHEN NOT substr(r.steps,3,1)='*' THEN json_build_array(m.value)
+              WHEN json_typeof(m.value)<>'array' THEN '[{}]'
+              ELSE m.value
+            END
+          ) WITH ORDINALITY e
+        WHERE true AND r.steps<>'' AND (e.ordinality::int-1)<=100
+      )
+      SELECT coalesce(value,'') AS value,
+        CASE
+          WHEN value IS NULL THEN 5
+          WHEN place=100 THEN 4
+          WHEN strpos(value,'nul-5c1e7b0a93d4f268')>0 THEN 3
+          WHEN octet_length(value)>room THEN 2
+          WHEN is_empty THEN 0
+          ELSE 1
+        END AS verdict
+      FROM r
+      WHERE steps=''
+    ) j ON true OFFSET 0
+) w
+GROUP BY w.list,w.id
+ORDER BY w.list,w.id;
 
 -- versions of runs
 SELECT coalesce(
@@ -16838,6 +18152,14 @@ SET trimmed=(SELECT max(CASE WHEN writes=0 THEN low+1 ELSE low END) FROM quorate
 WHERE w.definition_id=?1
   AND w.trimmed<(SELECT max(CASE WHEN writes=0 THEN low+1 ELSE low END) FROM quorate_marks WHERE definition_id=?1 AND token<?2)
   AND w.xmin::text::bigint=w.tx%4294967296;
+
+-- write loop report
+DELETE FROM quorate_replies WHERE execution_id='quorate/loops' AND (expires+0<CAST(?1 AS BIGINT)/1000 OR call_id=?2);
+
+-- write loop report
+INSERT INTO quorate_replies(execution_id,call_id,expires,data)
+VALUES('quorate/loops',?2,CAST(?1 AS BIGINT)/1000,?3)
+ON CONFLICT DO NOTHING;
 
 -- writers
 SELECT string_agg(virtualtransaction,' ') FILTER (

@@ -96,6 +96,9 @@ CREATE INDEX IF NOT EXISTS quorate_replies_expires ON quorate_replies(expires);
 CREATE INDEX IF NOT EXISTS quorate_schema_v8 ON quorate_schema(version);
 
 -- schema
+CREATE INDEX IF NOT EXISTS quorate_sorted_keys_value ON quorate_sorted_keys(name,value,execution_id);
+
+-- schema
 CREATE INDEX IF NOT EXISTS quorate_streams_parent ON quorate_streams(parent,execution_id) WHERE parent IS NOT NULL;
 
 -- schema
@@ -226,6 +229,9 @@ CREATE TABLE IF NOT EXISTS quorate_keys(
 CREATE TABLE IF NOT EXISTS quorate_keys_changed(id BIGINT NOT NULL PRIMARY KEY);
 
 -- schema
+CREATE TABLE IF NOT EXISTS quorate_keys_checked(name TEXT NOT NULL PRIMARY KEY,has_gaps BIGINT NOT NULL) WITHOUT ROWID;
+
+-- schema
 CREATE TABLE IF NOT EXISTS quorate_labels(
   execution_id TEXT NOT NULL,name TEXT NOT NULL,value TEXT NOT NULL,PRIMARY KEY(execution_id,name)
 ) WITHOUT ROWID;
@@ -320,6 +326,17 @@ CREATE TABLE IF NOT EXISTS quorate_schema(id INTEGER NOT NULL PRIMARY KEY CHECK(
 
 -- schema
 CREATE TABLE IF NOT EXISTS quorate_sent(token TEXT NOT NULL PRIMARY KEY) WITHOUT ROWID;
+
+-- schema
+CREATE TABLE IF NOT EXISTS quorate_sorted_fields(
+  definition_id TEXT NOT NULL,field TEXT NOT NULL,is_unique BIGINT NOT NULL,name TEXT NOT NULL UNIQUE,ready BIGINT NOT NULL,
+    steps TEXT NOT NULL,PRIMARY KEY(definition_id,field,is_unique)
+) WITHOUT ROWID;
+
+-- schema
+CREATE TABLE IF NOT EXISTS quorate_sorted_keys(
+  execution_id TEXT NOT NULL,name TEXT NOT NULL,value TEXT NOT NULL,is_unique BIGINT NOT NULL,PRIMARY KEY(execution_id,name,value)
+) WITHOUT ROWID;
 
 -- schema
 CREATE TABLE IF NOT EXISTS quorate_streams(
@@ -463,34 +480,35 @@ INSERT INTO quorate_keys
 SELECT new.id,n,
   CASE
     WHEN length(CAST(v AS BLOB))>1024 THEN json_extract('{}','quorate: the key is too long in the field '||field)
-    WHEN is_unique AND EXISTS(SELECT 1 FROM quorate_keys WHERE name=n AND value=v)
-      THEN json_extract(
-        '{}',
-          'quorate: another record has this key in the field '||field||coalesce(
-            (
-              SELECT ''
-              FROM quorate_keys k
-              WHERE k.name=n
-                AND k.value=v
-                AND NOT EXISTS(
-                  SELECT 1 FROM quorate_labels l WHERE l.execution_id=k.execution_id AND l.name||''='.expires' AND l.value<>''
-                )
-            ),
-              ' (unless that record has expired)'
-          )
-      )
-    ELSE v
+    WHEN instr(v,char(0)) THEN json_extract('{}','quorate: the key has a NUL character in the field '||field)
+    ELSE coalesce(
+      (
+        SELECT json_extract(
+          '{}',
+            'quorate: another record has this key in the field '||field||CASE
+              WHEN EXISTS(
+                SELECT 1 FROM quorate_labels l WHERE l.execution_id=k.execution_id AND l.name||''='.expires' AND l.value<>''
+              )
+                THEN ' (unless that record has expired)'
+              ELSE ''
+            END
+        )
+        FROM quorate_keys k
+        WHERE is_unique AND name=n AND value=v
+      ),
+        v
+    )
   END
 FROM (
   SELECT name AS n,field,is_unique,
-    nullif(
-      CASE
-        WHEN NOT json_valid(CAST(new.data AS TEXT)) THEN NULL
-        WHEN json_type(CAST(new.data AS TEXT),'$.context."'||field||'"')='integer'
-          THEN trim(json_extract(CAST(new.data AS TEXT),'$.context."'||field||'"','$[0]'),'[,nul]')
-        ELSE CAST(json_extract(CAST(new.data AS TEXT),'$.context."'||field||'"') AS TEXT)
-      END,
-        ''
+    (
+      SELECT CASE
+        WHEN max(m.id) IS NULL THEN NULL
+        WHEN typeof(m.atom)='real' THEN trim(json_extract(m.json,m.fullkey,'$.none'),'[,nul]')
+        ELSE nullif(m.value||'','')
+      END
+      FROM json_each(CASE WHEN json_valid(CAST(new.data AS TEXT)) THEN CAST(new.data AS TEXT) END,'$.context') m
+      WHERE m.key=field COLLATE NOCASE AND m.type<>'null'
     ) AS v
   FROM quorate_fields
   WHERE definition_id=new.definition_id
@@ -507,14 +525,14 @@ WHEN old.id<>new.id
     SELECT 1
     FROM quorate_fields f
     WHERE definition_id=new.definition_id
-      AND nullif(
-        CASE
-          WHEN NOT json_valid(CAST(new.data AS TEXT)) THEN NULL
-          WHEN json_type(CAST(new.data AS TEXT),'$.context."'||field||'"')='integer'
-            THEN trim(json_extract(CAST(new.data AS TEXT),'$.context."'||field||'"','$[0]'),'[,nul]')
-          ELSE CAST(json_extract(CAST(new.data AS TEXT),'$.context."'||field||'"') AS TEXT)
-        END,
-          ''
+      AND (
+        SELECT CASE
+          WHEN max(m.id) IS NULL THEN NULL
+          WHEN typeof(m.atom)='real' THEN trim(json_extract(m.json,m.fullkey,'$.none'),'[,nul]')
+          ELSE nullif(m.value||'','')
+        END
+        FROM json_each(CASE WHEN json_valid(CAST(new.data AS TEXT)) THEN CAST(new.data AS TEXT) END,'$.context') m
+        WHERE m.key=field COLLATE NOCASE AND m.type<>'null'
       ) IS NOT (SELECT value FROM quorate_keys WHERE execution_id=new.id AND name=f.name)
   ) BEGIN
 DELETE FROM quorate_keys WHERE execution_id IN (old.id,new.id);
@@ -522,34 +540,35 @@ INSERT INTO quorate_keys
 SELECT new.id,n,
   CASE
     WHEN length(CAST(v AS BLOB))>1024 THEN json_extract('{}','quorate: the key is too long in the field '||field)
-    WHEN is_unique AND EXISTS(SELECT 1 FROM quorate_keys WHERE name=n AND value=v)
-      THEN json_extract(
-        '{}',
-          'quorate: another record has this key in the field '||field||coalesce(
-            (
-              SELECT ''
-              FROM quorate_keys k
-              WHERE k.name=n
-                AND k.value=v
-                AND NOT EXISTS(
-                  SELECT 1 FROM quorate_labels l WHERE l.execution_id=k.execution_id AND l.name||''='.expires' AND l.value<>''
-                )
-            ),
-              ' (unless that record has expired)'
-          )
-      )
-    ELSE v
+    WHEN instr(v,char(0)) THEN json_extract('{}','quorate: the key has a NUL character in the field '||field)
+    ELSE coalesce(
+      (
+        SELECT json_extract(
+          '{}',
+            'quorate: another record has this key in the field '||field||CASE
+              WHEN EXISTS(
+                SELECT 1 FROM quorate_labels l WHERE l.execution_id=k.execution_id AND l.name||''='.expires' AND l.value<>''
+              )
+                THEN ' (unless that record has expired)'
+              ELSE ''
+            END
+        )
+        FROM quorate_keys k
+        WHERE is_unique AND name=n AND value=v
+      ),
+        v
+    )
   END
 FROM (
   SELECT name AS n,field,is_unique,
-    nullif(
-      CASE
-        WHEN NOT json_valid(CAST(new.data AS TEXT)) THEN NULL
-        WHEN json_type(CAST(new.data AS TEXT),'$.context."'||field||'"')='integer'
-          THEN trim(json_extract(CAST(new.data AS TEXT),'$.context."'||field||'"','$[0]'),'[,nul]')
-        ELSE CAST(json_extract(CAST(new.data AS TEXT),'$.context."'||field||'"') AS TEXT)
-      END,
-        ''
+    (
+      SELECT CASE
+        WHEN max(m.id) IS NULL THEN NULL
+        WHEN typeof(m.atom)='real' THEN trim(json_extract(m.json,m.fullkey,'$.none'),'[,nul]')
+        ELSE nullif(m.value||'','')
+      END
+      FROM json_each(CASE WHEN json_valid(CAST(new.data AS TEXT)) THEN CAST(new.data AS TEXT) END,'$.context') m
+      WHERE m.key=field COLLATE NOCASE AND m.type<>'null'
     ) AS v
   FROM quorate_fields
   WHERE definition_id=new.definition_id
@@ -606,6 +625,298 @@ WHERE e.id=new.id
   END
 ON CONFLICT(execution_id,name) DO UPDATE
 SET value=excluded.value;
+END;
+
+-- schema
+CREATE TRIGGER IF NOT EXISTS quorate_sorted_keys_deleted AFTER DELETE ON executions BEGIN
+DELETE FROM quorate_sorted_keys WHERE execution_id=old.id;
+END;
+
+-- schema
+CREATE TRIGGER IF NOT EXISTS quorate_sorted_keys_inserted AFTER INSERT ON executions BEGIN
+DELETE FROM quorate_sorted_keys WHERE execution_id=new.id;
+INSERT INTO quorate_sorted_keys_wanted
+SELECT new.id,f.name,'<'||f.field||'>',f.is_unique,
+  (
+    SELECT json_group_object(value,verdict)
+    FROM (
+      WITH RECURSIVE r(steps,object,value,room,place,is_empty) AS (
+        SELECT f.steps,NULL,'',1024,0,true
+        UNION ALL
+        SELECT substr(r.steps,instr(r.steps,';')+1),
+          CASE WHEN substr(r.steps,1,1)='o' THEN CASE e.type WHEN 'object' THEN e.value ELSE '{}' END END,
+          CASE
+            WHEN substr(r.steps,1,1)='o' THEN r.value
+            ELSE r.value||(
+              SELECT CASE
+                WHEN substr(r.steps,1,1) IN ('s','l')
+                  THEN replace(
+                    coalesce(CASE substr(r.steps,1,1) WHEN 'l' THEN lower(t) ELSE t END,''),char(1),char(1)||char(2)
+                  )||char(1)||char(1)
+                WHEN substr(r.steps,1,1)='t'
+                  THEN (
+                    SELECT CAST(
+                      20000000000000+CAST(substr(r.steps,2,1)||'1' AS BIGINT)*(
+                        strftime('%s',substr(z,1,19))+62135596800-CAST(substr(z,length(z)-5,1)||'60' AS BIGINT)*(
+                          CAST(substr(z,length(z)-4,2) AS BIGINT)*60+CAST(substr(z,length(z)-1,2) AS BIGINT)
+                        )
+                      ) AS TEXT
+                    )||CAST(
+                      20000000000+CAST(substr(r.steps,2,1)||'1' AS BIGINT)*CAST(
+                        substr(ltrim(substr(z,20,length(z)-25),'.')||'000000000',1,9) AS BIGINT
+                      ) AS TEXT
+                    )
+                    FROM (SELECT replace(coalesce(t,'0001-01-01T00:00:00Z'),'Z','+00:00') AS z LIMIT -1 OFFSET 0) z
+                    WHERE z GLOB '[0-9][0-9][0-9][0-9]-[0-9][0-9]-[0-9][0-9]T[0-9][0-9]:[0-9][0-9]:[0-9][0-9]*[-+][0-9][0-9]:[0-9][0-9]'
+                      AND rtrim(substr(z,20,length(z)-25),'0123456789') IN ('','.')
+                  )
+                WHEN NOT e.type='text'
+                  THEN (
+                    SELECT CASE
+                      WHEN digits LIKE '0%' THEN '2000000000000020000000000'
+                      WHEN abs(power)<=400
+                        THEN CAST(
+                          20000000000000+sign*(CAST(500+power AS BIGINT)*10000000000+CAST(substr(digits,1,10) AS BIGINT)) AS TEXT
+                        )||CAST(20000000000+sign*CAST(substr(digits,11,10) AS BIGINT) AS TEXT)
+                    END
+                    FROM (
+                      SELECT sign,ltrim(replace(mantissa,'.',''),'0')||'00000000000000000000' AS digits,
+                        exponent+instr(mantissa||'.','.')-1-length(replace(mantissa,'.',''))+length(
+                          ltrim(replace(mantissa,'.',''),'0')
+                        ) AS power
+                      FROM (
+                        SELECT sign,substr(n,1,instr(n||'e','e')-1) AS mantissa,
+                          coalesce(CAST(nullif(substr(n,instr(n||'e','e')+1),'') AS NUMERIC),0) AS exponent
+                        FROM (
+                          SELECT ltrim(lower(coalesce(t,'0')),'-') AS n,
+                            CASE WHEN t LIKE '-%' THEN -1 ELSE 1 END*CAST(substr(r.steps,2,1)||'1' AS BIGINT) AS sign
+                          LIMIT -1 OFFSET 0
+                        ) a
+                        LIMIT -1 OFFSET 0
+                      ) b
+                      LIMIT -1 OFFSET 0
+                    ) c
+                  )
+              END
+              FROM (
+                SELECT CASE
+                  typeof(e.atom) WHEN 'real' THEN trim(json_extract(e.json,e.fullkey,'$.none'),'[,nul]') ELSE e.atom||''
+                END AS t
+                LIMIT -1 OFFSET 0
+              ) t
+              WHERE (typeof(e.key)='integer' AND e.type NOT IN ('object','array'))
+            )
+          END,
+          r.room+CASE WHEN substr(r.steps,1,1)='o' THEN 0 WHEN substr(r.steps,1,1) IN ('s','l') THEN 2 ELSE 25 END,
+          r.place+coalesce(e.key+0,0),
+          e.type='null'
+            OR e.type='text'
+              AND CASE
+                typeof(e.atom) WHEN 'real' THEN trim(json_extract(e.json,e.fullkey,'$.none'),'[,nul]') ELSE e.atom||''
+              END=''
+        FROM r
+          CROSS JOIN json_each(
+            coalesce(
+              (
+                SELECT CASE
+                  WHEN max(m.id) IS NULL THEN NULL
+                  WHEN typeof(m.atom) IN ('text','integer') THEN json_array(m.atom)
+                  ELSE json_extract(m.json,m.fullkey,'$.none')
+                END
+                FROM json_each(
+                  coalesce(r.object,CASE WHEN json_valid(CAST(new.data AS TEXT)) THEN CAST(new.data AS TEXT) END),
+                    CASE WHEN r.object IS NULL THEN '$.context' ELSE '$' END
+                ) m
+                WHERE m.key GLOB substr(r.steps,4,instr(r.steps,';')-4) AND m.type<>'null'
+              ),
+                CASE WHEN substr(r.steps,3,1)='*' THEN '[[]]' ELSE '[null]' END
+            ),
+              CASE WHEN substr(r.steps,3,1)='*' THEN '$[0]' ELSE '$' END
+          ) e
+        WHERE (substr(r.steps,3,1)='*' OR e.key=0) AND r.steps<>'' AND coalesce(e.key+0,0)<=100
+      )
+      SELECT coalesce(value,'') AS value,
+        CASE
+          WHEN value IS NULL THEN 5
+          WHEN place=100 THEN 4
+          WHEN instr(value,char(0)) THEN 3
+          WHEN length(CAST(value AS BLOB))>room THEN 2
+          WHEN is_empty THEN 0
+          ELSE 1
+        END AS verdict
+      FROM r
+      WHERE steps=''
+    )
+  )
+FROM quorate_sorted_fields f
+WHERE f.definition_id=new.definition_id;
+END;
+
+-- schema
+CREATE TRIGGER IF NOT EXISTS quorate_sorted_keys_stored INSTEAD OF INSERT ON quorate_sorted_keys_wanted BEGIN
+DELETE
+FROM quorate_sorted_keys
+WHERE execution_id=new.id
+  AND name||''=new.name
+  AND NOT EXISTS(SELECT 1 FROM json_each(new.keys) j WHERE j.key=quorate_sorted_keys.value AND j.value*new.is_unique=is_unique);
+INSERT INTO quorate_sorted_keys
+SELECT new.id,new.name,
+  CASE
+    WHEN j.value>1
+      THEN json_extract(
+        '{}',
+          CASE
+            j.value
+            WHEN 2 THEN 'quorate: the key is too long in the field '
+            WHEN 3 THEN 'quorate: the key has a NUL character in the field '
+            WHEN 4 THEN 'quorate: the slice has too many elements in the field '
+            WHEN 5 THEN 'quorate: a value is of another kind than declared in the field '
+          END||new.field
+      )
+    ELSE coalesce(
+      (
+        SELECT json_extract(
+          '{}',
+            'quorate: another record has this key in the field '||new.field||CASE
+              WHEN EXISTS(
+                SELECT 1 FROM quorate_labels l WHERE l.execution_id=k.execution_id AND l.name||''='.expires' AND l.value<>''
+              )
+                THEN ' (unless that record has expired)'
+              ELSE ''
+            END
+        )
+        FROM quorate_sorted_keys k
+        WHERE j.value*new.is_unique AND k.value=j.key AND k.name=new.name AND k.is_unique=1 AND k.execution_id<>new.id
+      ),
+        j.key
+    )
+  END,
+  j.value*new.is_unique
+FROM json_each(new.keys) j
+WHERE true
+ON CONFLICT(execution_id,name,value) DO NOTHING;
+END;
+
+-- schema
+CREATE TRIGGER IF NOT EXISTS quorate_sorted_keys_updated AFTER UPDATE OF id,definition_id,data ON executions BEGIN
+DELETE
+FROM quorate_sorted_keys
+WHERE (old.id<>new.id OR old.definition_id<>new.definition_id) AND execution_id IN (old.id,new.id);
+INSERT INTO quorate_sorted_keys_wanted
+SELECT new.id,f.name,'<'||f.field||'>',f.is_unique,
+  (
+    SELECT json_group_object(value,verdict)
+    FROM (
+      WITH RECURSIVE r(steps,object,value,room,place,is_empty) AS (
+        SELECT f.steps,NULL,'',1024,0,true
+        UNION ALL
+        SELECT substr(r.steps,instr(r.steps,';')+1),
+          CASE WHEN substr(r.steps,1,1)='o' THEN CASE e.type WHEN 'object' THEN e.value ELSE '{}' END END,
+          CASE
+            WHEN substr(r.steps,1,1)='o' THEN r.value
+            ELSE r.value||(
+              SELECT CASE
+                WHEN substr(r.steps,1,1) IN ('s','l')
+                  THEN replace(
+                    coalesce(CASE substr(r.steps,1,1) WHEN 'l' THEN lower(t) ELSE t END,''),char(1),char(1)||char(2)
+                  )||char(1)||char(1)
+                WHEN substr(r.steps,1,1)='t'
+                  THEN (
+                    SELECT CAST(
+                      20000000000000+CAST(substr(r.steps,2,1)||'1' AS BIGINT)*(
+                        strftime('%s',substr(z,1,19))+62135596800-CAST(substr(z,length(z)-5,1)||'60' AS BIGINT)*(
+                          CAST(substr(z,length(z)-4,2) AS BIGINT)*60+CAST(substr(z,length(z)-1,2) AS BIGINT)
+                        )
+                      ) AS TEXT
+                    )||CAST(
+                      20000000000+CAST(substr(r.steps,2,1)||'1' AS BIGINT)*CAST(
+                        substr(ltrim(substr(z,20,length(z)-25),'.')||'000000000',1,9) AS BIGINT
+                      ) AS TEXT
+                    )
+                    FROM (SELECT replace(coalesce(t,'0001-01-01T00:00:00Z'),'Z','+00:00') AS z LIMIT -1 OFFSET 0) z
+                    WHERE z GLOB '[0-9][0-9][0-9][0-9]-[0-9][0-9]-[0-9][0-9]T[0-9][0-9]:[0-9][0-9]:[0-9][0-9]*[-+][0-9][0-9]:[0-9][0-9]'
+                      AND rtrim(substr(z,20,length(z)-25),'0123456789') IN ('','.')
+                  )
+                WHEN NOT e.type='text'
+                  THEN (
+                    SELECT CASE
+                      WHEN digits LIKE '0%' THEN '2000000000000020000000000'
+                      WHEN abs(power)<=400
+                        THEN CAST(
+                          20000000000000+sign*(CAST(500+power AS BIGINT)*10000000000+CAST(substr(digits,1,10) AS BIGINT)) AS TEXT
+                        )||CAST(20000000000+sign*CAST(substr(digits,11,10) AS BIGINT) AS TEXT)
+                    END
+                    FROM (
+                      SELECT sign,ltrim(replace(mantissa,'.',''),'0')||'00000000000000000000' AS digits,
+                        exponent+instr(mantissa||'.','.')-1-length(replace(mantissa,'.',''))+length(
+                          ltrim(replace(mantissa,'.',''),'0')
+                        ) AS power
+                      FROM (
+                        SELECT sign,substr(n,1,instr(n||'e','e')-1) AS mantissa,
+                          coalesce(CAST(nullif(substr(n,instr(n||'e','e')+1),'') AS NUMERIC),0) AS exponent
+                        FROM (
+                          SELECT ltrim(lower(coalesce(t,'0')),'-') AS n,
+                            CASE WHEN t LIKE '-%' THEN -1 ELSE 1 END*CAST(substr(r.steps,2,1)||'1' AS BIGINT) AS sign
+                          LIMIT -1 OFFSET 0
+                        ) a
+                        LIMIT -1 OFFSET 0
+                      ) b
+                      LIMIT -1 OFFSET 0
+                    ) c
+                  )
+              END
+              FROM (
+                SELECT CASE
+                  typeof(e.atom) WHEN 'real' THEN trim(json_extract(e.json,e.fullkey,'$.none'),'[,nul]') ELSE e.atom||''
+                END AS t
+                LIMIT -1 OFFSET 0
+              ) t
+              WHERE (typeof(e.key)='integer' AND e.type NOT IN ('object','array'))
+            )
+          END,
+          r.room+CASE WHEN substr(r.steps,1,1)='o' THEN 0 WHEN substr(r.steps,1,1) IN ('s','l') THEN 2 ELSE 25 END,
+          r.place+coalesce(e.key+0,0),
+          e.type='null'
+            OR e.type='text'
+              AND CASE
+                typeof(e.atom) WHEN 'real' THEN trim(json_extract(e.json,e.fullkey,'$.none'),'[,nul]') ELSE e.atom||''
+              END=''
+        FROM r
+          CROSS JOIN json_each(
+            coalesce(
+              (
+                SELECT CASE
+                  WHEN max(m.id) IS NULL THEN NULL
+                  WHEN typeof(m.atom) IN ('text','integer') THEN json_array(m.atom)
+                  ELSE json_extract(m.json,m.fullkey,'$.none')
+                END
+                FROM json_each(
+                  coalesce(r.object,CASE WHEN json_valid(CAST(new.data AS TEXT)) THEN CAST(new.data AS TEXT) END),
+                    CASE WHEN r.object IS NULL THEN '$.context' ELSE '$' END
+                ) m
+                WHERE m.key GLOB substr(r.steps,4,instr(r.steps,';')-4) AND m.type<>'null'
+              ),
+                CASE WHEN substr(r.steps,3,1)='*' THEN '[[]]' ELSE '[null]' END
+            ),
+              CASE WHEN substr(r.steps,3,1)='*' THEN '$[0]' ELSE '$' END
+          ) e
+        WHERE (substr(r.steps,3,1)='*' OR e.key=0) AND r.steps<>'' AND coalesce(e.key+0,0)<=100
+      )
+      SELECT coalesce(value,'') AS value,
+        CASE
+          WHEN value IS NULL THEN 5
+          WHEN place=100 THEN 4
+          WHEN instr(value,char(0)) THEN 3
+          WHEN length(CAST(value AS BLOB))>room THEN 2
+          WHEN is_empty THEN 0
+          ELSE 1
+        END AS verdict
+      FROM r
+      WHERE steps=''
+    )
+  )
+FROM quorate_sorted_fields f
+WHERE f.definition_id=new.definition_id;
 END;
 
 -- schema
@@ -671,6 +982,9 @@ END;
 
 -- schema
 CREATE UNIQUE INDEX IF NOT EXISTS quorate_keys_unique ON quorate_keys(value,name) WHERE name>='u';
+
+-- schema
+CREATE UNIQUE INDEX IF NOT EXISTS quorate_sorted_keys_unique ON quorate_sorted_keys(value,name) WHERE is_unique=1;
 
 -- schema
 CREATE UNIQUE INDEX IF NOT EXISTS quorate_ws_events_id ON quorate_ws_events(tenant_id,workspace_id,event_id);
@@ -1073,7 +1387,13 @@ FROM(
 );
 
 -- schema
+CREATE VIEW IF NOT EXISTS quorate_sorted_keys_wanted AS SELECT '' AS id,'' AS name,'' AS field,0 AS is_unique,'' AS keys WHERE 0;
+
+-- schema
 DELETE FROM quorate_migrations WHERE component='keys';
+
+-- schema
+DELETE FROM quorate_migrations WHERE component='sorted_keys';
 
 -- schema
 DELETE FROM quorate_migrations WHERE component='watch';
@@ -1091,7 +1411,16 @@ DROP TABLE IF EXISTS quorate_keys;
 DROP TABLE IF EXISTS quorate_keys_changed;
 
 -- schema
+DROP TABLE IF EXISTS quorate_keys_checked;
+
+-- schema
 DROP TABLE IF EXISTS quorate_marks;
+
+-- schema
+DROP TABLE IF EXISTS quorate_sorted_fields;
+
+-- schema
+DROP TABLE IF EXISTS quorate_sorted_keys;
 
 -- schema
 DROP TABLE IF EXISTS quorate_watched;
@@ -1106,6 +1435,18 @@ DROP TRIGGER IF EXISTS quorate_keys_inserted;
 DROP TRIGGER IF EXISTS quorate_keys_updated;
 
 -- schema
+DROP TRIGGER IF EXISTS quorate_sorted_keys_deleted;
+
+-- schema
+DROP TRIGGER IF EXISTS quorate_sorted_keys_inserted;
+
+-- schema
+DROP TRIGGER IF EXISTS quorate_sorted_keys_stored;
+
+-- schema
+DROP TRIGGER IF EXISTS quorate_sorted_keys_updated;
+
+-- schema
 DROP TRIGGER IF EXISTS quorate_watch_deleted;
 
 -- schema
@@ -1118,7 +1459,13 @@ DROP TRIGGER IF EXISTS quorate_watch_moved;
 DROP TRIGGER IF EXISTS quorate_watch_updated;
 
 -- schema
+DROP VIEW IF EXISTS quorate_sorted_keys_wanted;
+
+-- schema
 INSERT INTO quorate_migrations(component,version) SELECT NULL,0 FROM quorate_fields LIMIT 1;
+
+-- schema
+INSERT INTO quorate_migrations(component,version) SELECT NULL,0 FROM quorate_sorted_fields LIMIT 1;
 
 -- schema
 INSERT INTO quorate_migrations(component,version) SELECT NULL,0 FROM quorate_watched LIMIT 1;
@@ -1602,6 +1949,9 @@ SELECT 1 AS one FROM quorate_keys WHERE 1=0;
 -- SELECT quorate_keys_changed
 SELECT 1 AS one FROM quorate_keys_changed WHERE 1=0;
 
+-- SELECT quorate_keys_checked
+SELECT 1 AS one FROM quorate_keys_checked WHERE 1=0;
+
 -- SELECT quorate_limits
 SELECT 1 AS one FROM quorate_limits WHERE 1=0;
 
@@ -1698,6 +2048,12 @@ SELECT ?2 AS now,(SELECT fired FROM quorate_schedules WHERE name=?1) AS fired;
 
 -- SELECT quorate_schema
 SELECT version AS version FROM quorate_schema WHERE id=1;
+
+-- SELECT quorate_sorted_fields
+SELECT 1 AS one FROM quorate_sorted_fields WHERE 1=0;
+
+-- SELECT quorate_sorted_keys
+SELECT 1 AS one FROM quorate_sorted_keys WHERE 1=0;
 
 -- SELECT quorate_watched
 SELECT 1 AS one FROM quorate_watched WHERE 1=0;
@@ -2253,6 +2609,9 @@ SELECT 1 AS one FROM sqlite_master WHERE name=?1;
 SELECT 1 AS one FROM sqlite_master WHERE type='table' AND name='quorate_fields';
 
 -- SELECT sqlite_master
+SELECT 1 AS one FROM sqlite_master WHERE type='table' AND name='quorate_sorted_fields';
+
+-- SELECT sqlite_master
 SELECT 1 AS one FROM sqlite_master WHERE type='table' AND name='quorate_watched';
 
 -- SELECT sqlite_master
@@ -2265,11 +2624,30 @@ SELECT d.definition_id AS id,
       SELECT count(*)
       FROM sqlite_master
       WHERE type='trigger'
+        AND name IN (
+          'quorate_sorted_keys_inserted','quorate_sorted_keys_updated','quorate_sorted_keys_deleted','quorate_sorted_keys_stored'
+        )
+    )=4
+      THEN 1
+    ELSE 0
+  END AS served,
+  CASE WHEN false THEN 1 ELSE 0 END AS outdated
+FROM (SELECT DISTINCT definition_id FROM quorate_sorted_fields) d
+ORDER BY 1;
+
+-- SELECT sqlite_master
+SELECT d.definition_id AS id,
+  CASE
+    WHEN (
+      SELECT count(*)
+      FROM sqlite_master
+      WHERE type='trigger'
         AND name IN ('quorate_watch_inserted','quorate_watch_updated','quorate_watch_deleted','quorate_watch_moved')
     )=4
       THEN 1
     ELSE 0
-  END AS served
+  END AS served,
+  CASE WHEN false THEN 1 ELSE 0 END AS outdated
 FROM (SELECT DISTINCT definition_id FROM quorate_watched) d
 ORDER BY 1;
 
@@ -2283,12 +2661,33 @@ SELECT d.definition_id AS id,
     )=3
       THEN 1
     ELSE 0
-  END AS served
+  END AS served,
+  CASE
+    WHEN EXISTS(SELECT 1 FROM sqlite_master WHERE type='trigger' AND name='quorate_keys_inserted' AND instr(sql,'json_each')=0)
+      THEN 1
+    ELSE 0
+  END AS outdated
 FROM (SELECT DISTINCT definition_id FROM quorate_fields) d
 ORDER BY 1;
 
 -- SELECT sqlite_master
-SELECT f.definition_id AS definition_id,f.field AS field,f.is_unique AS is_unique,
+SELECT f.definition_id AS definition_id,f.field AS field,f.is_unique AS is_unique,f.name AS name,
+  CASE
+    WHEN (
+      SELECT count(*)
+      FROM sqlite_master
+      WHERE type='trigger'
+        AND name IN (
+          'quorate_sorted_keys_inserted','quorate_sorted_keys_updated','quorate_sorted_keys_deleted','quorate_sorted_keys_stored'
+        )
+    )=4
+      THEN f.ready
+    ELSE 0
+  END AS ready,
+  CASE WHEN false THEN -1 ELSE coalesce((SELECT c.has_gaps FROM quorate_keys_checked c WHERE c.name=f.name),-1) END AS has_gaps
+FROM quorate_sorted_fields f
+UNION ALL
+SELECT f.definition_id AS definition_id,f.field AS field,f.is_unique AS is_unique,f.name AS name,
   CASE
     WHEN (
       SELECT count(*)
@@ -2298,7 +2697,11 @@ SELECT f.definition_id AS definition_id,f.field AS field,f.is_unique AS is_uniqu
       THEN f.ready
     ELSE 0
   END AS ready,
-  f.name AS name
+  CASE
+    WHEN EXISTS(SELECT 1 FROM sqlite_master WHERE type='trigger' AND name='quorate_keys_inserted' AND instr(sql,'json_each')=0)
+      THEN -1
+    ELSE coalesce((SELECT c.has_gaps FROM quorate_keys_checked c WHERE c.name=f.name),-1)
+  END AS has_gaps
 FROM quorate_fields f
 ORDER BY 1,2,3;
 
@@ -2596,6 +2999,23 @@ WHERE (
     SELECT f.name FROM quorate_fields f WHERE f.definition_id=w.definition AND f.field=w.field AND f.ready=1 AND f.is_unique=1
   )
     AND k.value=substr(w.value,2)
+) IS NOT NULL;
+
+-- absent key
+WITH w(id,definition,field,value) AS (VALUES (?,?,?,?))
+INSERT INTO quorate_lost(id)
+SELECT NULL
+FROM w
+WHERE (
+  SELECT k.execution_id
+  FROM quorate_sorted_keys k
+  WHERE k.name=(
+    SELECT f.name
+    FROM quorate_sorted_fields f
+    WHERE f.definition_id=w.definition AND f.field=w.field AND f.ready=1 AND f.is_unique=1
+  )
+    AND k.value=substr(w.value,2)
+    AND k.is_unique=1
 ) IS NOT NULL;
 
 -- ack outbox
@@ -3712,7 +4132,7 @@ SELECT count(*) AS n
 FROM (
   SELECT e.id AS id
   FROM quorate_labels l CROSS JOIN executions e
-  WHERE e.id=l.execution_id AND l.name=? AND l.value=? AND e.definition_id=? AND e.quorate_list IN (?) AND l.execution_id<x''
+  WHERE e.id=l.execution_id AND l.name=? AND l.value=? AND e.definition_id=? AND l.execution_id<x''
   LIMIT ?
 ) q;
 
@@ -3722,6 +4142,56 @@ FROM (
   SELECT e.id AS id
   FROM quorate_labels l CROSS JOIN executions e
   WHERE e.id=l.execution_id AND l.name=? AND l.value=? AND l.execution_id<x''
+  LIMIT ?
+) q;
+
+-- count
+SELECT count(*) AS n
+FROM (
+  SELECT e.id AS id
+  FROM quorate_sorted_keys l INDEXED BY quorate_sorted_keys_value CROSS JOIN executions e
+  WHERE e.id=l.execution_id
+    AND l.name=(
+      SELECT f.name
+      FROM quorate_sorted_fields f
+      WHERE f.definition_id=? AND f.field=? AND f.ready=1
+      ORDER BY f.is_unique DESC
+      LIMIT 1
+    )
+    AND (l.value,l.execution_id)>(?,?)
+    AND l.value<?
+    AND e.definition_id=?
+    AND l.execution_id<x''
+    AND (
+      SELECT 1
+      FROM quorate_labels t
+      WHERE t.execution_id=l.execution_id AND t.name||''='.expires' AND t.value||'' BETWEEN '0' AND ?
+    ) IS NULL
+  LIMIT ?
+) q;
+
+-- count
+SELECT count(*) AS n
+FROM (
+  SELECT e.id AS id
+  FROM quorate_sorted_keys l INDEXED BY quorate_sorted_keys_value CROSS JOIN executions e
+  WHERE e.id=l.execution_id
+    AND l.name=(
+      SELECT f.name
+      FROM quorate_sorted_fields f
+      WHERE f.definition_id=? AND f.field=? AND f.ready=1
+      ORDER BY f.is_unique DESC
+      LIMIT 1
+    )
+    AND l.value>=?
+    AND (l.value,l.execution_id)<(?,?)
+    AND e.definition_id=?
+    AND l.execution_id<x''
+    AND (
+      SELECT 1
+      FROM quorate_labels t
+      WHERE t.execution_id=l.execution_id AND t.name||''='.expires' AND t.value||'' BETWEEN '0' AND ?
+    ) IS NULL
   LIMIT ?
 ) q;
 
@@ -6244,10 +6714,42 @@ FROM quorate_fields
 WHERE is_unique=0 AND (definition_id,field) IN (SELECT definition_id,field FROM quorate_fields WHERE name=? AND is_unique=1);
 
 -- declare key
+DELETE
+FROM quorate_keys_checked
+WHERE name IN (
+  SELECT f.name
+  FROM quorate_fields f
+  WHERE EXISTS(SELECT 1 FROM sqlite_master WHERE type='trigger' AND name='quorate_keys_inserted' AND instr(sql,'json_each')=0)
+);
+
+-- declare key
+DELETE
+FROM quorate_keys_checked
+WHERE name NOT IN (SELECT name FROM quorate_fields UNION ALL SELECT name FROM quorate_sorted_fields);
+
+-- declare key
+DELETE
+FROM quorate_sorted_fields
+WHERE is_unique=0
+  AND (definition_id,field) IN (SELECT definition_id,field FROM quorate_sorted_fields WHERE name=? AND is_unique=1);
+
+-- declare key
 DELETE FROM quorate_fields WHERE definition_id=? AND field=?;
 
 -- declare key
-INSERT INTO quorate_fields(definition_id,field,is_unique,name,ready) VALUES(?,?,?,?,0) ON CONFLICT DO NOTHING;
+DELETE FROM quorate_keys_checked WHERE name IN (SELECT f.name FROM quorate_sorted_fields f WHERE false);
+
+-- declare key
+DELETE FROM quorate_sorted_fields WHERE definition_id=? AND field=?;
+
+-- declare key
+INSERT INTO quorate_fields VALUES(?,?,?,?,?) ON CONFLICT DO NOTHING;
+
+-- declare key
+INSERT INTO quorate_keys_checked VALUES(?,?) ON CONFLICT(name) DO NOTHING;
+
+-- declare key
+INSERT INTO quorate_sorted_fields VALUES(?,?,?,?,?,?) ON CONFLICT DO NOTHING;
 
 -- declare key
 UPDATE quorate_fields
@@ -6260,6 +6762,21 @@ WHERE NOT (
 
 -- declare key
 UPDATE quorate_fields SET ready=1 WHERE name=?;
+
+-- declare key
+UPDATE quorate_sorted_fields
+SET ready=0,name=substr(name,1,13)||?
+WHERE NOT (
+  SELECT count(*)
+  FROM sqlite_master
+  WHERE type='trigger'
+    AND name IN (
+      'quorate_sorted_keys_inserted','quorate_sorted_keys_updated','quorate_sorted_keys_deleted','quorate_sorted_keys_stored'
+    )
+)=4;
+
+-- declare key
+UPDATE quorate_sorted_fields SET ready=1 WHERE name=?;
 
 -- defer
 WITH w(
@@ -6556,6 +7073,11 @@ DELETE FROM quorate_marks WHERE definition_id=?1;
 
 -- disable watch
 DELETE FROM quorate_watched WHERE definition_id=?1;
+
+-- discard message
+DELETE
+FROM outbox
+WHERE seq=? AND seq||':'||hex(CASE WHEN json_valid(CAST(event AS TEXT)) THEN json_extract(CAST(event AS TEXT),'$.id') END)=?;
 
 -- drop
 WITH w(seq,id,fingerprint,version,token,call_id,expires) AS (VALUES (?,?,?,?,?,?,?))
@@ -8022,31 +8544,193 @@ WHERE execution_id IN (substr(?,2))
   );
 
 -- fill keys
-INSERT INTO quorate_keys(execution_id,name,value)
-SELECT id,?1,v
+INSERT INTO quorate_keys
+SELECT w.id,?1,w.value
 FROM (
-  SELECT id,
-    nullif(
-      CASE
-        WHEN NOT json_valid(CAST(data AS TEXT)) THEN NULL
-        WHEN json_type(CAST(data AS TEXT),'$.context."'||?2||'"')='integer'
-          THEN trim(json_extract(CAST(data AS TEXT),'$.context."'||?2||'"','$[0]'),'[,nul]')
-        ELSE CAST(json_extract(CAST(data AS TEXT),'$.context."'||?2||'"') AS TEXT)
-      END,
-        ''
-    ) AS v
+  SELECT d.list AS list,d.id AS id,j.key AS value,j.value AS verdict
   FROM (
-    SELECT x.quorate_list AS list,x.id AS id,x.data AS data
-    FROM executions x
-    WHERE x.definition_id=(SELECT definition_id FROM quorate_fields WHERE name=?1 AND ready=0)
-      AND (x.quorate_list,x.id)>(?3,substr(?4,2))
-      AND typeof(x.id)='text'
-    ORDER BY x.quorate_list,x.id
-    LIMIT 250
-  ) e
+    SELECT list,id,data AS source
+    FROM (
+      SELECT x.quorate_list AS list,x.id AS id,x.data AS data
+      FROM executions x
+      WHERE x.definition_id=(
+        SELECT definition_id
+        FROM quorate_fields
+        WHERE name=?1 AND (SELECT 1 FROM quorate_keys_checked c WHERE c.name=?1 AND c.has_gaps*?5=0) IS NULL
+      )
+        AND (x.quorate_list,x.id)>(?3,substr(?4,2))
+        AND typeof(x.id)='text'
+      ORDER BY x.quorate_list,x.id
+      LIMIT 250
+    ) x
+    LIMIT -1 OFFSET 0
+  ) d
+    LEFT JOIN json_each(
+      (
+        SELECT json_group_object(value,verdict)
+        FROM (
+          SELECT v AS value,CASE WHEN instr(v,char(0)) THEN 3 WHEN length(CAST(v AS BLOB))>1024 THEN 2 ELSE 1 END AS verdict
+          FROM (
+            SELECT (
+              SELECT CASE
+                WHEN max(m.id) IS NULL THEN NULL
+                WHEN typeof(m.atom)='real' THEN trim(json_extract(m.json,m.fullkey,'$.none'),'[,nul]')
+                ELSE nullif(m.value||'','')
+              END
+              FROM json_each(CASE WHEN json_valid(CAST(d.source AS TEXT)) THEN CAST(d.source AS TEXT) END,'$.context') m
+              WHERE m.key=?2 COLLATE NOCASE AND m.type<>'null'
+            ) AS v
+            LIMIT -1 OFFSET 0
+          ) p
+          WHERE v IS NOT NULL
+        )
+      )
+    ) j
   LIMIT -1 OFFSET 0
-) k
-WHERE length(CAST(v AS BLOB))<=1024
+) w
+WHERE w.verdict<=1
+ON CONFLICT DO NOTHING;
+
+-- fill keys
+INSERT INTO quorate_sorted_keys
+SELECT w.id,?1,w.value,CASE WHEN ?1>='u' THEN w.verdict ELSE 0 END
+FROM (
+  SELECT d.list AS list,d.id AS id,j.key AS value,j.value AS verdict
+  FROM (
+    SELECT list,id,data AS source
+    FROM (
+      SELECT x.quorate_list AS list,x.id AS id,x.data AS data
+      FROM executions x
+      WHERE x.definition_id=(
+        SELECT definition_id
+        FROM quorate_sorted_fields
+        WHERE name=?1 AND (SELECT 1 FROM quorate_keys_checked c WHERE c.name=?1 AND c.has_gaps*?5=0) IS NULL
+      )
+        AND (x.quorate_list,x.id)>(?3,substr(?4,2))
+        AND typeof(x.id)='text'
+      ORDER BY x.quorate_list,x.id
+      LIMIT 250
+    ) x
+    LIMIT -1 OFFSET 0
+  ) d
+    LEFT JOIN json_each(
+      (
+        SELECT json_group_object(value,verdict)
+        FROM (
+          WITH RECURSIVE r(steps,object,value,room,place,is_empty) AS (
+            SELECT ?2,NULL,'',1024,0,true
+            UNION ALL
+            SELECT substr(r.steps,instr(r.steps,';')+1),
+              CASE WHEN substr(r.steps,1,1)='o' THEN CASE e.type WHEN 'object' THEN e.value ELSE '{}' END END,
+              CASE
+                WHEN substr(r.steps,1,1)='o' THEN r.value
+                ELSE r.value||(
+                  SELECT CASE
+                    WHEN substr(r.steps,1,1) IN ('s','l')
+                      THEN replace(
+                        coalesce(CASE substr(r.steps,1,1) WHEN 'l' THEN lower(t) ELSE t END,''),char(1),char(1)||char(2)
+                      )||char(1)||char(1)
+                    WHEN substr(r.steps,1,1)='t'
+                      THEN (
+                        SELECT CAST(
+                          20000000000000+CAST(substr(r.steps,2,1)||'1' AS BIGINT)*(
+                            strftime('%s',substr(z,1,19))+62135596800-CAST(substr(z,length(z)-5,1)||'60' AS BIGINT)*(
+                              CAST(substr(z,length(z)-4,2) AS BIGINT)*60+CAST(substr(z,length(z)-1,2) AS BIGINT)
+                            )
+                          ) AS TEXT
+                        )||CAST(
+                          20000000000+CAST(substr(r.steps,2,1)||'1' AS BIGINT)*CAST(
+                            substr(ltrim(substr(z,20,length(z)-25),'.')||'000000000',1,9) AS BIGINT
+                          ) AS TEXT
+                        )
+                        FROM (SELECT replace(coalesce(t,'0001-01-01T00:00:00Z'),'Z','+00:00') AS z LIMIT -1 OFFSET 0) z
+                        WHERE z GLOB '[0-9][0-9][0-9][0-9]-[0-9][0-9]-[0-9][0-9]T[0-9][0-9]:[0-9][0-9]:[0-9][0-9]*[-+][0-9][0-9]:[0-9][0-9]'
+                          AND rtrim(substr(z,20,length(z)-25),'0123456789') IN ('','.')
+                      )
+                    WHEN NOT e.type='text'
+                      THEN (
+                        SELECT CASE
+                          WHEN digits LIKE '0%' THEN '2000000000000020000000000'
+                          WHEN abs(power)<=400
+                            THEN CAST(
+                              20000000000000+sign*(
+                                CAST(500+power AS BIGINT)*10000000000+CAST(substr(digits,1,10) AS BIGINT)
+                              ) AS TEXT
+                            )||CAST(20000000000+sign*CAST(substr(digits,11,10) AS BIGINT) AS TEXT)
+                        END
+                        FROM (
+                          SELECT sign,ltrim(replace(mantissa,'.',''),'0')||'00000000000000000000' AS digits,
+                            exponent+instr(mantissa||'.','.')-1-length(replace(mantissa,'.',''))+length(
+                              ltrim(replace(mantissa,'.',''),'0')
+                            ) AS power
+                          FROM (
+                            SELECT sign,substr(n,1,instr(n||'e','e')-1) AS mantissa,
+                              coalesce(CAST(nullif(substr(n,instr(n||'e','e')+1),'') AS NUMERIC),0) AS exponent
+                            FROM (
+                              SELECT ltrim(lower(coalesce(t,'0')),'-') AS n,
+                                CASE WHEN t LIKE '-%' THEN -1 ELSE 1 END*CAST(substr(r.steps,2,1)||'1' AS BIGINT) AS sign
+                              LIMIT -1 OFFSET 0
+                            ) a
+                            LIMIT -1 OFFSET 0
+                          ) b
+                          LIMIT -1 OFFSET 0
+                        ) c
+                      )
+                  END
+                  FROM (
+                    SELECT CASE
+                      typeof(e.atom) WHEN 'real' THEN trim(json_extract(e.json,e.fullkey,'$.none'),'[,nul]') ELSE e.atom||''
+                    END AS t
+                    LIMIT -1 OFFSET 0
+                  ) t
+                  WHERE (typeof(e.key)='integer' AND e.type NOT IN ('object','array'))
+                )
+              END,
+              r.room+CASE WHEN substr(r.steps,1,1)='o' THEN 0 WHEN substr(r.steps,1,1) IN ('s','l') THEN 2 ELSE 25 END,
+              r.place+coalesce(e.key+0,0),
+              e.type='null'
+                OR e.type='text'
+                  AND CASE
+                    typeof(e.atom) WHEN 'real' THEN trim(json_extract(e.json,e.fullkey,'$.none'),'[,nul]') ELSE e.atom||''
+                  END=''
+            FROM r
+              CROSS JOIN json_each(
+                coalesce(
+                  (
+                    SELECT CASE
+                      WHEN max(m.id) IS NULL THEN NULL
+                      WHEN typeof(m.atom) IN ('text','integer') THEN json_array(m.atom)
+                      ELSE json_extract(m.json,m.fullkey,'$.none')
+                    END
+                    FROM json_each(
+                      coalesce(r.object,CASE WHEN json_valid(CAST(d.source AS TEXT)) THEN CAST(d.source AS TEXT) END),
+                        CASE WHEN r.object IS NULL THEN '$.context' ELSE '$' END
+                    ) m
+                    WHERE m.key GLOB substr(r.steps,4,instr(r.steps,';')-4) AND m.type<>'null'
+                  ),
+                    CASE WHEN substr(r.steps,3,1)='*' THEN '[[]]' ELSE '[null]' END
+                ),
+                  CASE WHEN substr(r.steps,3,1)='*' THEN '$[0]' ELSE '$' END
+              ) e
+            WHERE (substr(r.steps,3,1)='*' OR e.key=0) AND r.steps<>'' AND coalesce(e.key+0,0)<=100
+          )
+          SELECT coalesce(value,'') AS value,
+            CASE
+              WHEN value IS NULL THEN 5
+              WHEN place=100 THEN 4
+              WHEN instr(value,char(0)) THEN 3
+              WHEN length(CAST(value AS BLOB))>room THEN 2
+              WHEN is_empty THEN 0
+              ELSE 1
+            END AS verdict
+          FROM r
+          WHERE steps=''
+        )
+      )
+    ) j
+  LIMIT -1 OFFSET 0
+) w
+WHERE w.verdict<=1
 ON CONFLICT DO NOTHING;
 
 -- find earlier job
@@ -9067,6 +9751,12 @@ WHERE (
   SELECT f.name FROM quorate_fields f WHERE f.definition_id=? AND f.field=? AND f.ready=1 ORDER BY f.is_unique DESC LIMIT 1
 ) IS NOT NULL;
 
+-- key name
+SELECT 1 AS ready
+WHERE (
+  SELECT f.name FROM quorate_sorted_fields f WHERE f.definition_id=? AND f.field=? AND f.ready=1 ORDER BY f.is_unique DESC LIMIT 1
+) IS NOT NULL;
+
 -- keys at ids
 WITH v(x,lo,hi) AS (VALUES (substr(?,2),CAST(? AS BIGINT),CAST(? AS BIGINT))),k(z) AS (VALUES ('failed'),('done'))
 SELECT e.quorate_moved AS moved,e.id AS id
@@ -9121,6 +9811,9 @@ FROM w
 WHERE NOT EXISTS(SELECT 1 FROM quorate_lost l WHERE l.id=w.id)
 ON CONFLICT(execution_id,name) DO UPDATE
 SET value=excluded.value;
+
+-- labels of a parked job
+SELECT CASE WHEN q.parked=1 AND q.exhausted_after=0 THEN q.exhausted_by END AS labels FROM quorate_inbox q WHERE q.seq=?;
 
 -- last event
 SELECT coalesce((SELECT seq FROM quorate_inbox ORDER BY seq DESC LIMIT 1),0) AS seq;
@@ -9479,8 +10172,12 @@ FROM (
         AND o.value=?
     )
     AND e.definition_id=?
-    AND e.quorate_list IN (?)
     AND l.execution_id<x''
+    AND (
+      SELECT 1
+      FROM quorate_labels t
+      WHERE t.execution_id=l.execution_id AND t.name||''='.expires' AND t.value||'' BETWEEN '0' AND ?
+    ) IS NULL
   ORDER BY l.execution_id
   LIMIT ?
 ) q
@@ -9500,7 +10197,7 @@ FROM (
 ) q
   CROSS JOIN executions e
 WHERE e.id=q.id
-ORDER BY e.quorate_moved DESC,e.id DESC;
+ORDER BY e.quorate_moved DESC,q.id DESC;
 
 -- list
 SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
@@ -9588,7 +10285,7 @@ FROM (
 ) q
   CROSS JOIN executions e
 WHERE e.id=q.id
-ORDER BY e.quorate_moved,e.id;
+ORDER BY e.quorate_moved,q.id;
 
 -- list
 WITH RECURSIVE d(x) AS (
@@ -9621,7 +10318,7 @@ FROM (
 ) q
   CROSS JOIN executions e
 WHERE e.id=q.id
-ORDER BY e.quorate_moved,e.id;
+ORDER BY e.quorate_moved,q.id;
 
 -- list
 WITH RECURSIVE d(x) AS (
@@ -9649,7 +10346,7 @@ FROM (
 ) q
   CROSS JOIN executions e
 WHERE e.id=q.id
-ORDER BY e.quorate_moved DESC,e.id DESC;
+ORDER BY e.quorate_moved DESC,q.id DESC;
 
 -- list
 WITH RECURSIVE d(x) AS (
@@ -9677,7 +10374,7 @@ FROM (
 ) q
   CROSS JOIN executions e
 WHERE e.id=q.id
-ORDER BY e.quorate_moved DESC,e.id DESC;
+ORDER BY e.quorate_moved DESC,q.id DESC;
 
 -- list
 WITH RECURSIVE d(x) AS (
@@ -9705,7 +10402,7 @@ FROM (
 ) q
   CROSS JOIN executions e
 WHERE e.id=q.id
-ORDER BY e.quorate_moved,e.id;
+ORDER BY e.quorate_moved,q.id;
 
 -- list
 WITH RECURSIVE d(x) AS (
@@ -9733,7 +10430,7 @@ FROM (
 ) q
   CROSS JOIN executions e
 WHERE e.id=q.id
-ORDER BY e.quorate_moved,e.id;
+ORDER BY e.quorate_moved,q.id;
 
 -- list
 WITH RECURSIVE d(x) AS (
@@ -9831,7 +10528,7 @@ ORDER BY (
   FROM quorate_labels t
   WHERE t.execution_id=e.id AND t.name||''='.edited:'||e.definition_id
 ),
-  e.id;
+  q.id;
 
 -- list
 WITH d(x) AS (VALUES (?)),k(y) AS (VALUES (?))
@@ -9856,7 +10553,7 @@ FROM (
 ) q
   CROSS JOIN executions e
 WHERE e.id=q.id
-ORDER BY e.quorate_moved DESC,e.id DESC;
+ORDER BY e.quorate_moved DESC,q.id DESC;
 
 -- list
 WITH d(x) AS (VALUES (?)),k(y) AS (VALUES (?))
@@ -9881,7 +10578,7 @@ FROM (
 ) q
   CROSS JOIN executions e
 WHERE e.id=q.id
-ORDER BY e.quorate_moved,e.id;
+ORDER BY e.quorate_moved,q.id;
 
 -- list
 WITH d(x) AS (VALUES (?)),k(y) AS (VALUES (?))
@@ -9902,7 +10599,7 @@ FROM (
 ) q
   CROSS JOIN executions e
 WHERE e.id=q.id
-ORDER BY e.quorate_moved DESC,e.id DESC;
+ORDER BY e.quorate_moved DESC,q.id DESC;
 
 -- list
 WITH d(x) AS (VALUES (?)),k(y) AS (VALUES (?))
@@ -9923,7 +10620,7 @@ FROM (
 ) q
   CROSS JOIN executions e
 WHERE e.id=q.id
-ORDER BY e.quorate_moved,e.id;
+ORDER BY e.quorate_moved,q.id;
 
 -- list
 WITH d(x) AS (VALUES (?)),k(y) AS (VALUES (?))
@@ -9966,7 +10663,7 @@ ORDER BY (
   FROM quorate_labels t
   WHERE t.execution_id=e.id AND t.name||''='.edited:'||e.definition_id
 ),
-  e.id;
+  q.id;
 
 -- list
 WITH d(x) AS (VALUES (?)),k(y) AS (VALUES (?))
@@ -10009,7 +10706,7 @@ ORDER BY (
   FROM quorate_labels t
   WHERE t.execution_id=e.id AND t.name||''='.edited:'||e.definition_id
 ) DESC,
-  e.id DESC;
+  q.id DESC;
 
 -- list
 WITH d(x) AS (VALUES (?)),k(y) AS (VALUES (?))
@@ -10052,7 +10749,7 @@ ORDER BY (
   FROM quorate_labels t
   WHERE t.execution_id=e.id AND t.name||''='.edited:'||e.definition_id
 ) DESC,
-  e.id DESC;
+  q.id DESC;
 
 -- list
 WITH d(x) AS (VALUES (?)),k(y) AS (VALUES (?))
@@ -10095,7 +10792,7 @@ ORDER BY (
   FROM quorate_labels t
   WHERE t.execution_id=e.id AND t.name||''='.edited:'||e.definition_id
 ),
-  e.id;
+  q.id;
 
 -- list and load (rqlite)
 SELECT count(*) AS joined_rows,group_concat(ifnull(id,char(0)),'') AS id,
@@ -10141,6 +10838,64 @@ FROM (
     CASE WHEN octet_length(e.data)>… THEN octet_length(e.data) END AS withheld
   FROM (
     SELECT e.id AS id
+    FROM executions e INDEXED BY quorate_executions_definition_list
+    WHERE e.definition_id=?
+      AND e.quorate_list IN (
+        'PENDING','PENDING+','RUNNING','RUNNING+','DONE','DONE+','CANCELLED','CANCELLED+','SUSPENDED','SUSPENDED+','CANCELLING',
+          'CANCELLING+','FAILED','FAILED+','','+'
+      )
+      AND e.id<?
+    ORDER BY e.id DESC
+    LIMIT ?
+  ) q
+    CROSS JOIN executions e
+  WHERE e.id=q.id
+  ORDER BY q.id DESC
+);
+
+-- list and load (rqlite)
+SELECT count(*) AS joined_rows,group_concat(ifnull(id,char(0)),'') AS id,
+  group_concat(ifnull(definition_id,char(0)),'') AS definition_id,group_concat(ifnull(version,''),'') AS version,
+  group_concat(ifnull(list,char(0)),'') AS list,group_concat(ifnull(summary,char(0)),'') AS summary,
+  group_concat(ifnull(created,''),'') AS created,group_concat(ifnull(moved,''),'') AS moved,
+  group_concat(ifnull(token,char(0)),'') AS token,group_concat(ifnull(data,char(0)),'') AS data,
+  group_concat(ifnull(withheld,''),'') AS withheld
+FROM (
+  SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,'' AS summary,
+    e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token,
+    CASE WHEN octet_length(e.data)<=… THEN e.data END AS data,
+    CASE WHEN octet_length(e.data)>… THEN octet_length(e.data) END AS withheld
+  FROM (
+    SELECT e.id AS id
+    FROM executions e INDEXED BY quorate_executions_definition_list
+    WHERE e.definition_id=?
+      AND e.quorate_list IN (
+        'PENDING','PENDING+','RUNNING','RUNNING+','DONE','DONE+','CANCELLED','CANCELLED+','SUSPENDED','SUSPENDED+','CANCELLING',
+          'CANCELLING+','FAILED','FAILED+','','+'
+      )
+      AND e.id<x''
+    ORDER BY e.id DESC
+    LIMIT ?
+  ) q
+    CROSS JOIN executions e
+  WHERE e.id=q.id
+  ORDER BY q.id DESC
+);
+
+-- list and load (rqlite)
+SELECT count(*) AS joined_rows,group_concat(ifnull(id,char(0)),'') AS id,
+  group_concat(ifnull(definition_id,char(0)),'') AS definition_id,group_concat(ifnull(version,''),'') AS version,
+  group_concat(ifnull(list,char(0)),'') AS list,group_concat(ifnull(summary,char(0)),'') AS summary,
+  group_concat(ifnull(created,''),'') AS created,group_concat(ifnull(moved,''),'') AS moved,
+  group_concat(ifnull(token,char(0)),'') AS token,group_concat(ifnull(data,char(0)),'') AS data,
+  group_concat(ifnull(withheld,''),'') AS withheld
+FROM (
+  SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,'' AS summary,
+    e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token,
+    CASE WHEN octet_length(e.data)<=… THEN e.data END AS data,
+    CASE WHEN octet_length(e.data)>… THEN octet_length(e.data) END AS withheld
+  FROM (
+    SELECT e.id AS id
     FROM quorate_keys l CROSS JOIN executions e
     WHERE e.id=l.execution_id
       AND l.name=(
@@ -10148,7 +10903,76 @@ FROM (
       )
       AND l.value=?
       AND e.definition_id=?
-      AND e.quorate_list IN (?)
+      AND l.execution_id<?
+      AND (
+        SELECT 1
+        FROM quorate_labels t
+        WHERE t.execution_id=l.execution_id AND t.name||''='.expires' AND t.value||'' BETWEEN '0' AND ?
+      ) IS NULL
+    ORDER BY l.execution_id DESC
+    LIMIT ?
+  ) q
+    CROSS JOIN executions e
+  WHERE e.id=q.id
+  ORDER BY q.id DESC
+);
+
+-- list and load (rqlite)
+SELECT count(*) AS joined_rows,group_concat(ifnull(id,char(0)),'') AS id,
+  group_concat(ifnull(definition_id,char(0)),'') AS definition_id,group_concat(ifnull(version,''),'') AS version,
+  group_concat(ifnull(list,char(0)),'') AS list,group_concat(ifnull(summary,char(0)),'') AS summary,
+  group_concat(ifnull(created,''),'') AS created,group_concat(ifnull(moved,''),'') AS moved,
+  group_concat(ifnull(token,char(0)),'') AS token,group_concat(ifnull(data,char(0)),'') AS data,
+  group_concat(ifnull(withheld,''),'') AS withheld
+FROM (
+  SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,'' AS summary,
+    e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token,
+    CASE WHEN octet_length(e.data)<=… THEN e.data END AS data,
+    CASE WHEN octet_length(e.data)>… THEN octet_length(e.data) END AS withheld
+  FROM (
+    SELECT e.id AS id
+    FROM quorate_keys l CROSS JOIN executions e
+    WHERE e.id=l.execution_id
+      AND l.name=(
+        SELECT f.name FROM quorate_fields f WHERE f.definition_id=? AND f.field=? AND f.ready=1 ORDER BY f.is_unique DESC LIMIT 1
+      )
+      AND l.value=?
+      AND e.definition_id=?
+      AND l.execution_id<x''
+      AND (
+        SELECT 1
+        FROM quorate_labels t
+        WHERE t.execution_id=l.execution_id AND t.name||''='.expires' AND t.value||'' BETWEEN '0' AND ?
+      ) IS NULL
+    ORDER BY l.execution_id DESC
+    LIMIT ?
+  ) q
+    CROSS JOIN executions e
+  WHERE e.id=q.id
+  ORDER BY q.id DESC
+);
+
+-- list and load (rqlite)
+SELECT count(*) AS joined_rows,group_concat(ifnull(id,char(0)),'') AS id,
+  group_concat(ifnull(definition_id,char(0)),'') AS definition_id,group_concat(ifnull(version,''),'') AS version,
+  group_concat(ifnull(list,char(0)),'') AS list,group_concat(ifnull(summary,char(0)),'') AS summary,
+  group_concat(ifnull(created,''),'') AS created,group_concat(ifnull(moved,''),'') AS moved,
+  group_concat(ifnull(token,char(0)),'') AS token,group_concat(ifnull(data,char(0)),'') AS data,
+  group_concat(ifnull(withheld,''),'') AS withheld
+FROM (
+  SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,'' AS summary,
+    e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token,
+    CASE WHEN octet_length(e.data)<=… THEN e.data END AS data,
+    CASE WHEN octet_length(e.data)>… THEN octet_length(e.data) END AS withheld
+  FROM (
+    SELECT e.id AS id
+    FROM quorate_keys l CROSS JOIN executions e
+    WHERE e.id=l.execution_id
+      AND l.name=(
+        SELECT f.name FROM quorate_fields f WHERE f.definition_id=? AND f.field=? AND f.ready=1 ORDER BY f.is_unique DESC LIMIT 1
+      )
+      AND l.value=?
+      AND e.definition_id=?
       AND l.execution_id<x''
     ORDER BY l.execution_id
     LIMIT ?
@@ -10179,7 +11003,6 @@ FROM (
       )
       AND l.value=?
       AND e.definition_id=?
-      AND e.quorate_list IN (?)
       AND l.execution_id>?
       AND l.execution_id<x''
     ORDER BY l.execution_id
@@ -10222,7 +11045,6 @@ FROM (
           AND o.value=?
       )
       AND e.definition_id=?
-      AND e.quorate_list IN (?)
       AND l.execution_id<x''
     ORDER BY l.execution_id
     LIMIT ?
@@ -10257,6 +11079,44 @@ SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorat
   e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token,e.data AS data
 FROM (
   SELECT e.id AS id
+  FROM executions e INDEXED BY quorate_executions_definition_list
+  WHERE e.definition_id=?
+    AND e.quorate_list IN (
+      'PENDING','PENDING+','RUNNING','RUNNING+','DONE','DONE+','CANCELLED','CANCELLED+','SUSPENDED','SUSPENDED+','CANCELLING',
+        'CANCELLING+','FAILED','FAILED+','','+'
+    )
+    AND e.id<?
+  ORDER BY e.id DESC
+  LIMIT ?
+) q
+  CROSS JOIN executions e
+WHERE e.id=q.id
+ORDER BY q.id DESC;
+
+-- list and load (sqlite)
+SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,'' AS summary,
+  e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token,e.data AS data
+FROM (
+  SELECT e.id AS id
+  FROM executions e INDEXED BY quorate_executions_definition_list
+  WHERE e.definition_id=?
+    AND e.quorate_list IN (
+      'PENDING','PENDING+','RUNNING','RUNNING+','DONE','DONE+','CANCELLED','CANCELLED+','SUSPENDED','SUSPENDED+','CANCELLING',
+        'CANCELLING+','FAILED','FAILED+','','+'
+    )
+    AND e.id<x''
+  ORDER BY e.id DESC
+  LIMIT ?
+) q
+  CROSS JOIN executions e
+WHERE e.id=q.id
+ORDER BY q.id DESC;
+
+-- list and load (sqlite)
+SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,'' AS summary,
+  e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token,e.data AS data
+FROM (
+  SELECT e.id AS id
   FROM quorate_keys l CROSS JOIN executions e
   WHERE e.id=l.execution_id
     AND l.name=(
@@ -10264,7 +11124,56 @@ FROM (
     )
     AND l.value=?
     AND e.definition_id=?
-    AND e.quorate_list IN (?)
+    AND l.execution_id<?
+    AND (
+      SELECT 1
+      FROM quorate_labels t
+      WHERE t.execution_id=l.execution_id AND t.name||''='.expires' AND t.value||'' BETWEEN '0' AND ?
+    ) IS NULL
+  ORDER BY l.execution_id DESC
+  LIMIT ?
+) q
+  CROSS JOIN executions e
+WHERE e.id=q.id
+ORDER BY q.id DESC;
+
+-- list and load (sqlite)
+SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,'' AS summary,
+  e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token,e.data AS data
+FROM (
+  SELECT e.id AS id
+  FROM quorate_keys l CROSS JOIN executions e
+  WHERE e.id=l.execution_id
+    AND l.name=(
+      SELECT f.name FROM quorate_fields f WHERE f.definition_id=? AND f.field=? AND f.ready=1 ORDER BY f.is_unique DESC LIMIT 1
+    )
+    AND l.value=?
+    AND e.definition_id=?
+    AND l.execution_id<x''
+    AND (
+      SELECT 1
+      FROM quorate_labels t
+      WHERE t.execution_id=l.execution_id AND t.name||''='.expires' AND t.value||'' BETWEEN '0' AND ?
+    ) IS NULL
+  ORDER BY l.execution_id DESC
+  LIMIT ?
+) q
+  CROSS JOIN executions e
+WHERE e.id=q.id
+ORDER BY q.id DESC;
+
+-- list and load (sqlite)
+SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,'' AS summary,
+  e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token,e.data AS data
+FROM (
+  SELECT e.id AS id
+  FROM quorate_keys l CROSS JOIN executions e
+  WHERE e.id=l.execution_id
+    AND l.name=(
+      SELECT f.name FROM quorate_fields f WHERE f.definition_id=? AND f.field=? AND f.ready=1 ORDER BY f.is_unique DESC LIMIT 1
+    )
+    AND l.value=?
+    AND e.definition_id=?
     AND l.execution_id<x''
   ORDER BY l.execution_id
   LIMIT ?
@@ -10285,7 +11194,6 @@ FROM (
     )
     AND l.value=?
     AND e.definition_id=?
-    AND e.quorate_list IN (?)
     AND l.execution_id>?
     AND l.execution_id<x''
   ORDER BY l.execution_id
@@ -10318,7 +11226,6 @@ FROM (
         AND o.value=?
     )
     AND e.definition_id=?
-    AND e.quorate_list IN (?)
     AND l.execution_id<x''
   ORDER BY l.execution_id
   LIMIT ?
@@ -10326,6 +11233,329 @@ FROM (
   CROSS JOIN executions e
 WHERE e.id=q.id
 ORDER BY q.id;
+
+-- list and load by key (rqlite)
+SELECT count(*) AS joined_rows,group_concat(ifnull(id,char(0)),'') AS id,
+  group_concat(ifnull(definition_id,char(0)),'') AS definition_id,group_concat(ifnull(version,''),'') AS version,
+  group_concat(ifnull(list,char(0)),'') AS list,group_concat(ifnull(summary,char(0)),'') AS summary,
+  group_concat(ifnull(created,''),'') AS created,group_concat(ifnull(moved,''),'') AS moved,
+  group_concat(ifnull(token,char(0)),'') AS token,group_concat(ifnull(data,char(0)),'') AS data,
+  group_concat(ifnull(withheld,''),'') AS withheld,group_concat(ifnull(sort_key,char(0)),'') AS sort_key
+FROM (
+  SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,'' AS summary,
+    e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token,
+    CASE WHEN octet_length(e.data)<=… THEN e.data END AS data,
+    CASE WHEN octet_length(e.data)>… THEN octet_length(e.data) END AS withheld,l.value AS sort_key
+  FROM quorate_sorted_keys l INDEXED BY quorate_sorted_keys_value CROSS JOIN executions e
+  WHERE e.id=l.execution_id
+    AND l.name=(
+      SELECT f.name
+      FROM quorate_sorted_fields f
+      WHERE f.definition_id=? AND f.field=? AND f.ready=1
+      ORDER BY f.is_unique DESC
+      LIMIT 1
+    )
+    AND (l.value,l.execution_id)>(?,?)
+    AND l.value<?
+    AND e.definition_id=?
+    AND l.execution_id<x''
+    AND (
+      SELECT 1
+      FROM quorate_labels t
+      WHERE t.execution_id=l.execution_id AND t.name||''='.expires' AND t.value||'' BETWEEN '0' AND ?
+    ) IS NULL
+  ORDER BY l.value,l.execution_id
+  LIMIT ?
+);
+
+-- list and load by key (rqlite)
+SELECT count(*) AS joined_rows,group_concat(ifnull(id,char(0)),'') AS id,
+  group_concat(ifnull(definition_id,char(0)),'') AS definition_id,group_concat(ifnull(version,''),'') AS version,
+  group_concat(ifnull(list,char(0)),'') AS list,group_concat(ifnull(summary,char(0)),'') AS summary,
+  group_concat(ifnull(created,''),'') AS created,group_concat(ifnull(moved,''),'') AS moved,
+  group_concat(ifnull(token,char(0)),'') AS token,group_concat(ifnull(data,char(0)),'') AS data,
+  group_concat(ifnull(withheld,''),'') AS withheld,group_concat(ifnull(sort_key,char(0)),'') AS sort_key
+FROM (
+  SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,'' AS summary,
+    e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token,
+    CASE WHEN octet_length(e.data)<=… THEN e.data END AS data,
+    CASE WHEN octet_length(e.data)>… THEN octet_length(e.data) END AS withheld,l.value AS sort_key
+  FROM quorate_sorted_keys l INDEXED BY quorate_sorted_keys_value CROSS JOIN executions e
+  WHERE e.id=l.execution_id
+    AND l.name=(
+      SELECT f.name
+      FROM quorate_sorted_fields f
+      WHERE f.definition_id=? AND f.field=? AND f.ready=1
+      ORDER BY f.is_unique DESC
+      LIMIT 1
+    )
+    AND l.value>=?
+    AND (l.value,l.execution_id)<(?,?)
+    AND e.definition_id=?
+    AND l.execution_id<x''
+    AND (
+      SELECT 1
+      FROM quorate_labels t
+      WHERE t.execution_id=l.execution_id AND t.name||''='.expires' AND t.value||'' BETWEEN '0' AND ?
+    ) IS NULL
+  ORDER BY l.value DESC,l.execution_id DESC
+  LIMIT ?
+);
+
+-- list and load by key (rqlite)
+SELECT count(*) AS joined_rows,group_concat(ifnull(id,char(0)),'') AS id,
+  group_concat(ifnull(definition_id,char(0)),'') AS definition_id,group_concat(ifnull(version,''),'') AS version,
+  group_concat(ifnull(list,char(0)),'') AS list,group_concat(ifnull(summary,char(0)),'') AS summary,
+  group_concat(ifnull(created,''),'') AS created,group_concat(ifnull(moved,''),'') AS moved,
+  group_concat(ifnull(token,char(0)),'') AS token,group_concat(ifnull(data,char(0)),'') AS data,
+  group_concat(ifnull(withheld,''),'') AS withheld,group_concat(ifnull(sort_key,char(0)),'') AS sort_key
+FROM (
+  SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,'' AS summary,
+    e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token,
+    CASE WHEN octet_length(e.data)<=… THEN e.data END AS data,
+    CASE WHEN octet_length(e.data)>… THEN octet_length(e.data) END AS withheld,l.value AS sort_key
+  FROM quorate_sorted_keys l INDEXED BY quorate_sorted_keys_value CROSS JOIN executions e
+  WHERE e.id=l.execution_id
+    AND l.name=(
+      SELECT f.name
+      FROM quorate_sorted_fields f
+      WHERE f.definition_id=? AND f.field=? AND f.ready=1
+      ORDER BY f.is_unique DESC
+      LIMIT 1
+    )
+    AND l.value>=?
+    AND l.value<?
+    AND e.definition_id=?
+    AND l.execution_id<x''
+    AND (
+      SELECT 1
+      FROM quorate_labels t
+      WHERE t.execution_id=l.execution_id AND t.name||''='.expires' AND t.value||'' BETWEEN '0' AND ?
+    ) IS NULL
+  ORDER BY l.value DESC,l.execution_id DESC
+  LIMIT ?
+);
+
+-- list and load by key (rqlite)
+SELECT count(*) AS joined_rows,group_concat(ifnull(id,char(0)),'') AS id,
+  group_concat(ifnull(definition_id,char(0)),'') AS definition_id,group_concat(ifnull(version,''),'') AS version,
+  group_concat(ifnull(list,char(0)),'') AS list,group_concat(ifnull(summary,char(0)),'') AS summary,
+  group_concat(ifnull(created,''),'') AS created,group_concat(ifnull(moved,''),'') AS moved,
+  group_concat(ifnull(token,char(0)),'') AS token,group_concat(ifnull(data,char(0)),'') AS data,
+  group_concat(ifnull(withheld,''),'') AS withheld,group_concat(ifnull(sort_key,char(0)),'') AS sort_key
+FROM (
+  SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,'' AS summary,
+    e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token,
+    CASE WHEN octet_length(e.data)<=… THEN e.data END AS data,
+    CASE WHEN octet_length(e.data)>… THEN octet_length(e.data) END AS withheld,l.value AS sort_key
+  FROM quorate_sorted_keys l INDEXED BY quorate_sorted_keys_value CROSS JOIN executions e
+  WHERE e.id=l.execution_id
+    AND l.name=(
+      SELECT f.name
+      FROM quorate_sorted_fields f
+      WHERE f.definition_id=? AND f.field=? AND f.ready=1
+      ORDER BY f.is_unique DESC
+      LIMIT 1
+    )
+    AND l.value>=?
+    AND l.value<?
+    AND e.definition_id=?
+    AND l.execution_id<x''
+    AND (
+      SELECT 1
+      FROM quorate_labels t
+      WHERE t.execution_id=l.execution_id AND t.name||''='.expires' AND t.value||'' BETWEEN '0' AND ?
+    ) IS NULL
+  ORDER BY l.value,l.execution_id
+  LIMIT ?
+);
+
+-- list and load by key (sqlite)
+SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,'' AS summary,
+  e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token,e.data AS data,l.value AS sort_key
+FROM quorate_sorted_keys l INDEXED BY quorate_sorted_keys_value CROSS JOIN executions e
+WHERE e.id=l.execution_id
+  AND l.name=(
+    SELECT f.name
+    FROM quorate_sorted_fields f
+    WHERE f.definition_id=? AND f.field=? AND f.ready=1
+    ORDER BY f.is_unique DESC
+    LIMIT 1
+  )
+  AND (l.value,l.execution_id)>(?,?)
+  AND l.value<?
+  AND e.definition_id=?
+  AND l.execution_id<x''
+  AND (
+    SELECT 1 FROM quorate_labels t WHERE t.execution_id=l.execution_id AND t.name||''='.expires' AND t.value||'' BETWEEN '0' AND ?
+  ) IS NULL
+ORDER BY l.value,l.execution_id
+LIMIT ?;
+
+-- list and load by key (sqlite)
+SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,'' AS summary,
+  e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token,e.data AS data,l.value AS sort_key
+FROM quorate_sorted_keys l INDEXED BY quorate_sorted_keys_value CROSS JOIN executions e
+WHERE e.id=l.execution_id
+  AND l.name=(
+    SELECT f.name
+    FROM quorate_sorted_fields f
+    WHERE f.definition_id=? AND f.field=? AND f.ready=1
+    ORDER BY f.is_unique DESC
+    LIMIT 1
+  )
+  AND l.value>=?
+  AND (l.value,l.execution_id)<(?,?)
+  AND e.definition_id=?
+  AND l.execution_id<x''
+  AND (
+    SELECT 1 FROM quorate_labels t WHERE t.execution_id=l.execution_id AND t.name||''='.expires' AND t.value||'' BETWEEN '0' AND ?
+  ) IS NULL
+ORDER BY l.value DESC,l.execution_id DESC
+LIMIT ?;
+
+-- list and load by key (sqlite)
+SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,'' AS summary,
+  e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token,e.data AS data,l.value AS sort_key
+FROM quorate_sorted_keys l INDEXED BY quorate_sorted_keys_value CROSS JOIN executions e
+WHERE e.id=l.execution_id
+  AND l.name=(
+    SELECT f.name
+    FROM quorate_sorted_fields f
+    WHERE f.definition_id=? AND f.field=? AND f.ready=1
+    ORDER BY f.is_unique DESC
+    LIMIT 1
+  )
+  AND l.value>=?
+  AND l.value<?
+  AND e.definition_id=?
+  AND l.execution_id<x''
+  AND (
+    SELECT 1 FROM quorate_labels t WHERE t.execution_id=l.execution_id AND t.name||''='.expires' AND t.value||'' BETWEEN '0' AND ?
+  ) IS NULL
+ORDER BY l.value DESC,l.execution_id DESC
+LIMIT ?;
+
+-- list and load by key (sqlite)
+SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,'' AS summary,
+  e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token,e.data AS data,l.value AS sort_key
+FROM quorate_sorted_keys l INDEXED BY quorate_sorted_keys_value CROSS JOIN executions e
+WHERE e.id=l.execution_id
+  AND l.name=(
+    SELECT f.name
+    FROM quorate_sorted_fields f
+    WHERE f.definition_id=? AND f.field=? AND f.ready=1
+    ORDER BY f.is_unique DESC
+    LIMIT 1
+  )
+  AND l.value>=?
+  AND l.value<?
+  AND e.definition_id=?
+  AND l.execution_id<x''
+  AND (
+    SELECT 1 FROM quorate_labels t WHERE t.execution_id=l.execution_id AND t.name||''='.expires' AND t.value||'' BETWEEN '0' AND ?
+  ) IS NULL
+ORDER BY l.value,l.execution_id
+LIMIT ?;
+
+-- list by key
+SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
+  e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token,l.value AS sort_key
+FROM quorate_sorted_keys l INDEXED BY quorate_sorted_keys_value CROSS JOIN executions e
+WHERE e.id=l.execution_id
+  AND l.name=(
+    SELECT f.name
+    FROM quorate_sorted_fields f
+    WHERE f.definition_id=? AND f.field=? AND f.ready=1
+    ORDER BY f.is_unique DESC
+    LIMIT 1
+  )
+  AND l.value>=?
+  AND l.value<?
+  AND e.definition_id=?
+  AND l.execution_id<x''
+  AND (
+    SELECT 1 FROM quorate_labels t WHERE t.execution_id=l.execution_id AND t.name||''='.expires' AND t.value||'' BETWEEN '0' AND ?
+  ) IS NULL
+ORDER BY l.value,l.execution_id
+LIMIT ?;
+
+-- list outbox
+SELECT seq FROM outbox WHERE seq>? ORDER BY seq LIMIT 1 OFFSET 9999;
+
+-- list outbox
+SELECT seq,(SELECT target_id FROM outbox o WHERE o.seq=s.seq) AS target,
+  (
+    SELECT CASE
+      WHEN substr(CAST(event AS TEXT),1,19)=char(123)||'"quorate_sender":"'
+        THEN substr(substr(CAST(event AS TEXT),19+1,7801),1,nullif(instr(substr(CAST(event AS TEXT),19+1,7801),'"'),0)-1)
+    END
+    FROM outbox o
+    WHERE o.seq=s.seq
+  ) AS sender,
+  (
+    SELECT CASE WHEN json_valid(CAST(event AS TEXT)) THEN json_extract(CAST(event AS TEXT),'$.id') END
+    FROM outbox o
+    WHERE o.seq=s.seq
+  ) AS id,
+  (
+    SELECT CASE WHEN json_valid(CAST(event AS TEXT)) THEN json_extract(CAST(event AS TEXT),'$.kind') END
+    FROM outbox o
+    WHERE o.seq=s.seq
+  ) AS kind,
+  (
+    SELECT CASE WHEN json_valid(CAST(event AS TEXT)) THEN json_extract(CAST(event AS TEXT),'$.created_time') END
+    FROM outbox o
+    WHERE o.seq=s.seq
+  ) AS created,
+  (
+    SELECT seq||':'||hex(CASE WHEN json_valid(CAST(event AS TEXT)) THEN json_extract(CAST(event AS TEXT),'$.id') END)
+    FROM outbox o
+    WHERE o.seq=s.seq
+  ) AS mark,
+  (
+    SELECT CASE WHEN octet_length(CAST(event AS TEXT))<=16384 THEN CAST(event AS TEXT) END FROM outbox o WHERE o.seq=s.seq
+  ) AS event,
+  (
+    SELECT (
+      SELECT definition_id
+      FROM executions e
+      WHERE e.id=CASE
+        WHEN substr(CAST(event AS TEXT),1,19)=char(123)||'"quorate_sender":"'
+          THEN substr(substr(CAST(event AS TEXT),19+1,7801),1,nullif(instr(substr(CAST(event AS TEXT),19+1,7801),'"'),0)-1)
+      END
+    )
+    FROM outbox o
+    WHERE o.seq=s.seq
+  ) AS definition
+FROM (
+  SELECT seq
+  FROM (
+    SELECT seq,
+      CASE
+        WHEN (?1='' OR target_id=?1)
+          AND (
+            ?2=''
+              OR CASE
+                WHEN substr(CAST(event AS TEXT),1,19)=char(123)||'"quorate_sender":"'
+                  THEN substr(
+                    substr(CAST(event AS TEXT),19+1,7801),1,nullif(instr(substr(CAST(event AS TEXT),19+1,7801),'"'),0)-1
+                  )
+              END=?2
+          )
+          THEN 1
+        ELSE 0
+      END AS is_selected
+    FROM outbox
+    WHERE seq>?3
+    ORDER BY seq
+    LIMIT 10000
+  ) w
+  WHERE is_selected=1
+  ORDER BY seq
+  LIMIT ?4
+) s
+ORDER BY seq;
 
 -- load
 SELECT e.id AS id,e.version AS version,e.commit_token AS token,e.definition_id AS definition,e.quorate_created AS created,
@@ -10384,6 +11614,29 @@ WHERE (
   SELECT f.name FROM quorate_fields f WHERE f.definition_id=w.definition AND f.field=w.field AND f.ready=1 AND f.is_unique=1
 ) IS NOT NULL;
 
+-- load by key (rqlite)
+WITH w(n,definition,field,value) AS (VALUES (?,?,?,?))
+SELECT w.n AS n,e.id AS id,e.version AS version,e.commit_token AS token,e.definition_id AS definition,
+  e.quorate_created AS created,e.quorate_moved AS moved,CASE WHEN octet_length(e.data)<=… THEN e.data END AS data,
+  CASE WHEN octet_length(e.data)>… THEN octet_length(e.data) END AS withheld
+FROM w
+  LEFT JOIN executions e ON e.id=(
+    SELECT k.execution_id
+    FROM quorate_sorted_keys k
+    WHERE k.name=(
+      SELECT f.name
+      FROM quorate_sorted_fields f
+      WHERE f.definition_id=w.definition AND f.field=w.field AND f.ready=1 AND f.is_unique=1
+    )
+      AND k.value=substr(w.value,2)
+      AND k.is_unique=1
+  )
+WHERE (
+  SELECT f.name
+  FROM quorate_sorted_fields f
+  WHERE f.definition_id=w.definition AND f.field=w.field AND f.ready=1 AND f.is_unique=1
+) IS NOT NULL;
+
 -- load by key (sqlite)
 WITH w(n,definition,field,value) AS (VALUES (?,?,?,?))
 SELECT w.n AS n,e.id AS id,e.version AS version,e.commit_token AS token,e.definition_id AS definition,
@@ -10399,6 +11652,28 @@ FROM w
   )
 WHERE (
   SELECT f.name FROM quorate_fields f WHERE f.definition_id=w.definition AND f.field=w.field AND f.ready=1 AND f.is_unique=1
+) IS NOT NULL;
+
+-- load by key (sqlite)
+WITH w(n,definition,field,value) AS (VALUES (?,?,?,?))
+SELECT w.n AS n,e.id AS id,e.version AS version,e.commit_token AS token,e.definition_id AS definition,
+  e.quorate_created AS created,e.quorate_moved AS moved,e.data AS data
+FROM w
+  LEFT JOIN executions e ON e.id=(
+    SELECT k.execution_id
+    FROM quorate_sorted_keys k
+    WHERE k.name=(
+      SELECT f.name
+      FROM quorate_sorted_fields f
+      WHERE f.definition_id=w.definition AND f.field=w.field AND f.ready=1 AND f.is_unique=1
+    )
+      AND k.value=substr(w.value,2)
+      AND k.is_unique=1
+  )
+WHERE (
+  SELECT f.name
+  FROM quorate_sorted_fields f
+  WHERE f.definition_id=w.definition AND f.field=w.field AND f.ready=1 AND f.is_unique=1
 ) IS NOT NULL;
 
 -- load for event
@@ -10456,6 +11731,12 @@ SELECT e.id AS id,e.version AS version,e.commit_token AS token,e.quorate_before 
   (SELECT l.value FROM quorate_labels l WHERE l.execution_id=e.id AND l.name||''='.expires') AS expires
 FROM executions e
 WHERE e.id IN (?);
+
+-- loop reports
+SELECT 1 AS one FROM quorate_replies WHERE execution_id='quorate/loops' AND expires+0<CAST(?1 AS BIGINT)/1000 LIMIT 1;
+
+-- loop reports
+SELECT data AS data FROM quorate_replies WHERE execution_id='quorate/loops' AND NOT (expires+0<CAST(?1 AS BIGINT)/1000) LIMIT 1000;
 
 -- lose
 INSERT INTO quorate_lost(id)
@@ -10657,6 +11938,13 @@ WHERE k.name>?
 ORDER BY k.name
 LIMIT 1;
 
+-- next keys
+SELECT k.name AS name,(SELECT 1 FROM quorate_sorted_fields f WHERE f.name=k.name) AS declared
+FROM quorate_sorted_keys k
+WHERE k.name>?
+ORDER BY k.name
+LIMIT 1;
+
 -- note cancellation
 INSERT INTO quorate_replies(execution_id,call_id,expires,data) VALUES(?1,?2,?3,?4) ON CONFLICT DO NOTHING;
 
@@ -10797,6 +12085,9 @@ ORDER BY due,seq
 LIMIT ?;
 
 -- on call
+SELECT execution_id,value FROM quorate_labels WHERE execution_id=? AND name='.expires';
+
+-- on call
 SELECT idx AS idx,entry AS entry
 FROM trace
 WHERE execution_id=? AND entry LIKE '%"executions":%' AND entry NOT LIKE '%"action":"erase"%'
@@ -10859,19 +12150,29 @@ SELECT name,value FROM quorate_labels WHERE execution_id=?;
 -- outbox page
 SELECT seq,(SELECT CAST(event AS TEXT) FROM outbox o WHERE o.seq=p.seq) AS event,
   (
+    SELECT 'r'||hex(
+      CASE
+        WHEN substr(CAST(event AS TEXT),1,19)=char(123)||'"quorate_sender":"'
+          THEN substr(substr(CAST(event AS TEXT),19+1,7801),1,nullif(instr(substr(CAST(event AS TEXT),19+1,7801),'"'),0)-1)
+      END
+    )
+    FROM outbox o
+    WHERE o.seq=p.seq
+  ) AS record,
+  (
     SELECT seq||':'||hex(CASE WHEN json_valid(CAST(event AS TEXT)) THEN json_extract(CAST(event AS TEXT),'$.id') END)
     FROM outbox o
     WHERE o.seq=p.seq
   ) AS mark
 FROM (
-  SELECT seq,sum(size) OVER (ORDER BY seq)-size AS ahead
+  SELECT seq,sum(size) OVER (ORDER BY seq)-size AS bytes_before
   FROM (
     SELECT seq,octet_length(event) AS size
     FROM outbox
     WHERE coalesce(target_id,'')=? AND seq IN (SELECT value FROM json_each('['||?||']'))
   ) s
 ) p
-WHERE ahead<1048576
+WHERE bytes_before<1048576
 ORDER BY seq;
 
 -- outlines of events
@@ -11086,6 +12387,32 @@ SELECT n,is_own,seq
 FROM (
   SELECT row_number() OVER (ORDER BY seq) AS n,is_own,seq
   FROM (
+    SELECT seq,
+      CASE
+        WHEN coalesce(target_id,'')=?
+          AND 'r'||hex(
+            CASE
+              WHEN substr(CAST(event AS TEXT),1,19)=char(123)||'"quorate_sender":"'
+                THEN substr(substr(CAST(event AS TEXT),19+1,7801),1,nullif(instr(substr(CAST(event AS TEXT),19+1,7801),'"'),0)-1)
+            END
+          ) NOT IN (SELECT value FROM json_each('["'||replace(?,',','","')||'"]'))
+          THEN 1
+        ELSE 0
+      END AS is_own
+    FROM outbox
+    WHERE seq>?
+    ORDER BY seq
+    LIMIT 1000
+  ) w
+) x
+WHERE is_own=1 OR n=1000
+ORDER BY n;
+
+-- poll outbox
+SELECT n,is_own,seq
+FROM (
+  SELECT row_number() OVER (ORDER BY seq) AS n,is_own,seq
+  FROM (
     SELECT seq,CASE WHEN coalesce(target_id,'')=? THEN 1 ELSE 0 END AS is_own FROM outbox WHERE seq>? ORDER BY seq LIMIT 1000
   ) w
 ) x
@@ -11136,6 +12463,12 @@ DELETE
 FROM quorate_keys
 WHERE name||''=?1
   AND execution_id IN (SELECT k.execution_id FROM quorate_keys k WHERE k.name=?1 ORDER BY k.value,k.execution_id LIMIT 250);
+
+-- purge keys
+DELETE
+FROM quorate_sorted_keys
+WHERE name||''=?1
+  AND execution_id IN (SELECT k.execution_id FROM quorate_sorted_keys k WHERE k.name=?1 ORDER BY k.value,k.execution_id LIMIT 250);
 
 -- queued events
 SELECT count(*) AS n,max(q.seq) AS last
@@ -11955,6 +13288,9 @@ WHERE (SELECT 1 FROM quorate_received r WHERE r.execution_id=w.id LIMIT 1)=1
 -- release keys
 DELETE FROM quorate_keys WHERE execution_id IN (?);
 
+-- release keys
+DELETE FROM quorate_sorted_keys WHERE execution_id IN (?);
+
 -- relist
 UPDATE executions
 SET version=?9,quorate_before=commit_token,commit_token=?3,quorate_listed=?9,quorate_summary=?4,data=?5,definition_id=?6,
@@ -11981,6 +13317,9 @@ FROM w
 WHERE executions.id=w.id
   AND (w.at=executions.version||':'||executions.commit_token OR w.at=executions.version)
   AND NOT EXISTS(SELECT 1 FROM quorate_lost l WHERE l.id=w.id);
+
+-- remaining messages
+SELECT seq FROM outbox WHERE coalesce(target_id,'')=? AND seq IN (SELECT value FROM json_each('['||?||']'));
 
 -- renew keys
 WITH w(token,old) AS (VALUES (?,?))
@@ -12198,14 +13537,8 @@ SELECT CASE
     THEN 1
   ELSE 0
 END AS is_open,
-  q.parked AS is_parked,
-  (
-    SELECT json_group_object(CAST(l.name AS TEXT),CAST(l.value AS TEXT))
-    FROM quorate_labels l
-    WHERE l.execution_id=q.execution_id AND l.name NOT LIKE '.%'
-  ) AS labels,
-  q.was_due AS tried,CASE WHEN q.parked=1 AND q.exhausted_after=0 THEN q.exhausted_by END AS parked_labels,seq AS seq,
-  definition_id AS definition,execution_id AS id,due AS due,name AS name,event AS event,
+  q.parked AS is_parked,CASE WHEN q.parked=1 AND q.exhausted_after=0 THEN q.exhausted_by END AS labels,q.was_due AS tried,
+  seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,event AS event,
   CASE WHEN slot<0 THEN arrived END AS arrived,exhausted_after AS exhausted_after,exhausted_by AS exhausted_by,
   attempts AS attempts,crashes AS crashes,replayed AS replayed,retry_at AS retry_at,error AS error,max_attempts AS max_attempts,
   earlier_errors AS earlier_errors,was_due AS was_due
@@ -12231,13 +13564,7 @@ WHERE e.id=v.x AND 1125899906842624 BETWEEN v.lo AND v.hi;
 -- rows at ids
 WITH v(x,lo,hi) AS (VALUES (substr(?,2),CAST(? AS BIGINT),CAST(? AS BIGINT))),k(z) AS (VALUES ('failed'))
 SELECT h.finished AS finished,h.execution_id AS id,h.place AS place,h.definition_id AS definition,h.ending AS ending,
-  h.data AS data,
-  (
-    SELECT json_group_object(CAST(l.name AS TEXT),CAST(l.value AS TEXT))
-    FROM quorate_labels l
-    WHERE l.execution_id=v.x AND l.name NOT LIKE '.%'
-  ) AS labels,
-  h.parent AS parent
+  h.data AS data,h.parent AS parent
 FROM v CROSS JOIN k CROSS JOIN quorate_history h
 WHERE h.execution_id=v.x AND h.ending=k.z AND h.place BETWEEN v.lo AND v.hi;
 
@@ -12315,14 +13642,8 @@ SELECT CASE
     THEN 1
   ELSE 0
 END AS is_open,
-  q.parked AS is_parked,
-  (
-    SELECT json_group_object(CAST(l.name AS TEXT),CAST(l.value AS TEXT))
-    FROM quorate_labels l
-    WHERE l.execution_id=q.execution_id AND l.name NOT LIKE '.%'
-  ) AS labels,
-  q.was_due AS tried,CASE WHEN q.parked=1 AND q.exhausted_after=0 THEN q.exhausted_by END AS parked_labels,seq AS seq,
-  definition_id AS definition,execution_id AS id,due AS due,name AS name,event AS event,
+  q.parked AS is_parked,CASE WHEN q.parked=1 AND q.exhausted_after=0 THEN q.exhausted_by END AS labels,q.was_due AS tried,
+  seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,event AS event,
   CASE WHEN slot<0 THEN arrived END AS arrived,exhausted_after AS exhausted_after,exhausted_by AS exhausted_by,
   attempts AS attempts,crashes AS crashes,replayed AS replayed,retry_at AS retry_at,error AS error,max_attempts AS max_attempts,
   earlier_errors AS earlier_errors,was_due AS was_due
@@ -12348,13 +13669,7 @@ WHERE e.id=v.x AND 1125899906842624 BETWEEN v.lo AND v.hi;
 -- rows at ids
 WITH v(x,lo,hi) AS (VALUES (substr(?,2),CAST(? AS BIGINT),CAST(? AS BIGINT))),k(z) AS (VALUES ('failed'),('done'))
 SELECT h.finished AS finished,h.execution_id AS id,h.place AS place,h.definition_id AS definition,h.ending AS ending,
-  h.data AS data,
-  (
-    SELECT json_group_object(CAST(l.name AS TEXT),CAST(l.value AS TEXT))
-    FROM quorate_labels l
-    WHERE l.execution_id=v.x AND l.name NOT LIKE '.%'
-  ) AS labels,
-  h.parent AS parent
+  h.data AS data,h.parent AS parent
 FROM v CROSS JOIN k CROSS JOIN quorate_history h
 WHERE h.execution_id=v.x AND h.ending=k.z AND h.place BETWEEN v.lo AND v.hi;
 
@@ -12432,14 +13747,8 @@ SELECT CASE
     THEN 1
   ELSE 0
 END AS is_open,
-  q.parked AS is_parked,
-  (
-    SELECT json_group_object(CAST(l.name AS TEXT),CAST(l.value AS TEXT))
-    FROM quorate_labels l
-    WHERE l.execution_id=q.execution_id AND l.name NOT LIKE '.%'
-  ) AS labels,
-  q.was_due AS tried,CASE WHEN q.parked=1 AND q.exhausted_after=0 THEN q.exhausted_by END AS parked_labels,seq AS seq,
-  definition_id AS definition,execution_id AS id,due AS due,name AS name,event AS event,
+  q.parked AS is_parked,CASE WHEN q.parked=1 AND q.exhausted_after=0 THEN q.exhausted_by END AS labels,q.was_due AS tried,
+  seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,event AS event,
   CASE WHEN slot<0 THEN arrived END AS arrived,exhausted_after AS exhausted_after,exhausted_by AS exhausted_by,
   attempts AS attempts,crashes AS crashes,replayed AS replayed,retry_at AS retry_at,error AS error,max_attempts AS max_attempts,
   earlier_errors AS earlier_errors,was_due AS was_due
@@ -12461,13 +13770,7 @@ WHERE e.id=v.x;
 -- rows of jobs
 WITH v(x,y) AS (VALUES (substr(?,2),CAST(? AS BIGINT))),k(z) AS (VALUES ('done'),('failed'))
 SELECT h.finished AS finished,h.execution_id AS id,h.place AS place,h.definition_id AS definition,h.ending AS ending,
-  h.data AS data,
-  (
-    SELECT json_group_object(CAST(l.name AS TEXT),CAST(l.value AS TEXT))
-    FROM quorate_labels l
-    WHERE l.execution_id=v.x AND l.name NOT LIKE '.%'
-  ) AS labels,
-  h.parent AS parent
+  h.data AS data,h.parent AS parent
 FROM v CROSS JOIN k CROSS JOIN quorate_history h
 WHERE h.execution_id=v.x AND h.ending=k.z AND h.place=v.y;
 
@@ -12495,8 +13798,41 @@ LIMIT 1001;
 SELECT seq,0 AS is_end
 FROM (
   SELECT seq
-  FROM (SELECT seq,target_id FROM outbox WHERE seq>? ORDER BY seq LIMIT 10000) w
-  WHERE coalesce(target_id,'')=?
+  FROM (
+    SELECT seq,
+      CASE
+        WHEN coalesce(target_id,'')=?
+          AND 'r'||hex(
+            CASE
+              WHEN substr(CAST(event AS TEXT),1,19)=char(123)||'"quorate_sender":"'
+                THEN substr(substr(CAST(event AS TEXT),19+1,7801),1,nullif(instr(substr(CAST(event AS TEXT),19+1,7801),'"'),0)-1)
+            END
+          ) NOT IN (SELECT value FROM json_each('["'||replace(?,',','","')||'"]'))
+          THEN 1
+        ELSE 0
+      END AS is_own
+    FROM outbox
+    WHERE seq>?
+    ORDER BY seq
+    LIMIT 10000
+  ) w
+  WHERE is_own=1
+  ORDER BY seq
+  LIMIT 1000
+) own
+UNION ALL
+SELECT seq,1
+FROM (SELECT seq FROM outbox WHERE seq>? ORDER BY seq LIMIT 1 OFFSET 9999) e
+ORDER BY 1;
+
+-- scan outbox
+SELECT seq,0 AS is_end
+FROM (
+  SELECT seq
+  FROM (
+    SELECT seq,CASE WHEN coalesce(target_id,'')=? THEN 1 ELSE 0 END AS is_own FROM outbox WHERE seq>? ORDER BY seq LIMIT 10000
+  ) w
+  WHERE is_own=1
   ORDER BY seq
   LIMIT 1000
 ) own
@@ -12960,6 +14296,81 @@ DELETE
 FROM quorate_inbox
 WHERE seq IN (SELECT i.seq FROM w CROSS JOIN quorate_inbox i ON i.execution_id=w.id AND i.name=w.name);
 
+-- store queues by name
+SELECT count(*) OVER () AS n,value,execution_id
+FROM (
+  SELECT value,execution_id
+  FROM quorate_labels
+  WHERE name='.expires' AND value>'' AND value<=?1
+  ORDER BY value,execution_id
+  LIMIT ?2
+) x
+ORDER BY value,execution_id
+LIMIT 1;
+
+-- store queues by name
+SELECT n,total,definition,execution_id,path,fire_at
+FROM (
+  SELECT *
+  FROM (
+    SELECT r.*,count(*) OVER (PARTITION BY definition,path) AS n,count(*) OVER () AS total,
+      row_number() OVER (PARTITION BY definition,path ORDER BY fire_at,execution_id,path) AS place
+    FROM (
+      SELECT fire_at,execution_id,path,
+        coalesce((SELECT definition_id FROM executions e WHERE e.id=t.execution_id),'') AS definition
+      FROM (
+        SELECT *
+        FROM (SELECT fire_at,execution_id,path FROM timers WHERE fire_at<=?1 ORDER BY fire_at,execution_id,path LIMIT 1000) oldest
+        UNION
+        SELECT *
+        FROM (
+          SELECT fire_at,execution_id,path
+          FROM timers
+          WHERE fire_at<=?1
+          ORDER BY fire_at DESC,execution_id DESC,path DESC
+          LIMIT 1000
+        ) newest
+      ) t
+    ) r
+  ) c
+  WHERE place=1
+  ORDER BY fire_at,execution_id,path
+  LIMIT 20
+) q;
+
+-- store queues by name
+SELECT n,total,target,
+  (
+    SELECT CASE WHEN json_valid(CAST(event AS TEXT)) THEN json_extract(CAST(event AS TEXT),'$.created_time') END
+    FROM outbox o
+    WHERE o.seq=q.seq
+  ) AS created,
+  (
+    SELECT CASE
+      WHEN substr(CAST(event AS TEXT),1,19)=char(123)||'"quorate_sender":"'
+        THEN substr(substr(CAST(event AS TEXT),19+1,7801),1,nullif(instr(substr(CAST(event AS TEXT),19+1,7801),'"'),0)-1)
+    END
+    FROM outbox o
+    WHERE o.seq=q.seq
+  ) AS sender
+FROM (
+  SELECT *
+  FROM (
+    SELECT r.*,count(*) OVER (PARTITION BY target) AS n,count(*) OVER () AS total,
+      row_number() OVER (PARTITION BY target ORDER BY seq) AS place
+    FROM (
+      SELECT *
+      FROM (SELECT seq,coalesce(target_id,'') AS target FROM outbox ORDER BY seq LIMIT 1000) oldest
+      UNION
+      SELECT *
+      FROM (SELECT seq,coalesce(target_id,'') AS target FROM outbox ORDER BY seq DESC LIMIT 1000) newest
+    ) r
+  ) c
+  WHERE place=1
+  ORDER BY seq
+  LIMIT 20
+) q;
+
 -- store timers
 SELECT execution_id AS id,path AS path,fire_at AS fire_at FROM timers WHERE execution_id=? ORDER BY execution_id,path LIMIT ?;
 
@@ -13212,34 +14623,214 @@ SET token=excluded.token
 RETURNING token AS quorate_verdict;
 
 -- verify keys
-SELECT list AS list,id AS id,length(CAST(v AS BLOB)) AS size,
-  (SELECT min(k.execution_id) FROM quorate_keys k WHERE k.name=?1 AND k.value=m.v) AS holder
-FROM (
-  SELECT list,id,
+SELECT w.list AS list,w.id AS id,coalesce(max(w.verdict),0) AS verdict,
+  min(
     CASE
-      WHEN (SELECT 1 FROM quorate_keys k WHERE k.execution_id=e.id AND k.name||''=?1) IS NULL
-        THEN nullif(
-          CASE
-            WHEN NOT json_valid(CAST(data AS TEXT)) THEN NULL
-            WHEN json_type(CAST(data AS TEXT),'$.context."'||?2||'"')='integer'
-              THEN trim(json_extract(CAST(data AS TEXT),'$.context."'||?2||'"','$[0]'),'[,nul]')
-            ELSE CAST(json_extract(CAST(data AS TEXT),'$.context."'||?2||'"') AS TEXT)
-          END,
-            ''
-        )
-    END AS v
+      WHEN ?1>='u' AND w.verdict=1
+        THEN nullif((SELECT k.execution_id FROM quorate_keys k WHERE k.name=?1 AND k.value=w.value),w.id)
+    END
+  ) AS holder,
+  count(DISTINCT w.value) AS wanted,
+  count(
+    DISTINCT (SELECT k.value FROM quorate_keys k WHERE k.execution_id=w.id AND k.name||''=?1 AND k.value||''=w.value)
+  ) AS matching,
+  (SELECT count(*) FROM quorate_keys k WHERE k.execution_id=w.id AND k.name||''=?1) AS stored
+FROM (
+  SELECT d.list AS list,d.id AS id,j.key AS value,j.value AS verdict
   FROM (
-    SELECT x.quorate_list AS list,x.id AS id,x.data AS data
-    FROM executions x
-    WHERE x.definition_id=(SELECT definition_id FROM quorate_fields WHERE name=?1 AND ready=0)
-      AND (x.quorate_list,x.id)>(?3,substr(?4,2))
-      AND typeof(x.id)='text'
-    ORDER BY x.quorate_list,x.id
-    LIMIT 250
-  ) e
+    SELECT list,id,data AS source
+    FROM (
+      SELECT x.quorate_list AS list,x.id AS id,x.data AS data
+      FROM executions x
+      WHERE x.definition_id=(
+        SELECT definition_id
+        FROM quorate_fields
+        WHERE name=?1 AND (SELECT 1 FROM quorate_keys_checked c WHERE c.name=?1 AND c.has_gaps*?5=0) IS NULL
+      )
+        AND (x.quorate_list,x.id)>(?3,substr(?4,2))
+        AND typeof(x.id)='text'
+      ORDER BY x.quorate_list,x.id
+      LIMIT 250
+    ) x
+    LIMIT -1 OFFSET 0
+  ) d
+    LEFT JOIN json_each(
+      (
+        SELECT json_group_object(value,verdict)
+        FROM (
+          SELECT v AS value,CASE WHEN instr(v,char(0)) THEN 3 WHEN length(CAST(v AS BLOB))>1024 THEN 2 ELSE 1 END AS verdict
+          FROM (
+            SELECT (
+              SELECT CASE
+                WHEN max(m.id) IS NULL THEN NULL
+                WHEN typeof(m.atom)='real' THEN trim(json_extract(m.json,m.fullkey,'$.none'),'[,nul]')
+                ELSE nullif(m.value||'','')
+              END
+              FROM json_each(CASE WHEN json_valid(CAST(d.source AS TEXT)) THEN CAST(d.source AS TEXT) END,'$.context') m
+              WHERE m.key=?2 COLLATE NOCASE AND m.type<>'null'
+            ) AS v
+            LIMIT -1 OFFSET 0
+          ) p
+          WHERE v IS NOT NULL
+        )
+      )
+    ) j
   LIMIT -1 OFFSET 0
-) m
-ORDER BY list,id;
+) w
+GROUP BY w.list,w.id
+ORDER BY w.list,w.id;
+
+-- verify keys
+SELECT w.list AS list,w.id AS id,coalesce(max(w.verdict),0) AS verdict,
+  min(
+    CASE
+      WHEN ?1>='u' AND w.verdict=1
+        THEN nullif((SELECT k.execution_id FROM quorate_sorted_keys k WHERE k.name=?1 AND k.value=w.value AND k.is_unique=1),w.id)
+    END
+  ) AS holder,
+  count(DISTINCT w.value) AS wanted,
+  count(
+    DISTINCT (SELECT k.value FROM quorate_sorted_keys k WHERE k.execution_id=w.id AND k.name||''=?1 AND k.value||''=w.value)
+  ) AS matching,
+  (SELECT count(*) FROM quorate_sorted_keys k WHERE k.execution_id=w.id AND k.name||''=?1) AS stored
+FROM (
+  SELECT d.list AS list,d.id AS id,j.key AS value,j.value AS verdict
+  FROM (
+    SELECT list,id,data AS source
+    FROM (
+      SELECT x.quorate_list AS list,x.id AS id,x.data AS data
+      FROM executions x
+      WHERE x.definition_id=(
+        SELECT definition_id
+        FROM quorate_sorted_fields
+        WHERE name=?1 AND (SELECT 1 FROM quorate_keys_checked c WHERE c.name=?1 AND c.has_gaps*?5=0) IS NULL
+      )
+        AND (x.quorate_list,x.id)>(?3,substr(?4,2))
+        AND typeof(x.id)='text'
+      ORDER BY x.quorate_list,x.id
+      LIMIT 250
+    ) x
+    LIMIT -1 OFFSET 0
+  ) d
+    LEFT JOIN json_each(
+      (
+        SELECT json_group_object(value,verdict)
+        FROM (
+          WITH RECURSIVE r(steps,object,value,room,place,is_empty) AS (
+            SELECT ?2,NULL,'',1024,0,true
+            UNION ALL
+            SELECT substr(r.steps,instr(r.steps,';')+1),
+              CASE WHEN substr(r.steps,1,1)='o' THEN CASE e.type WHEN 'object' THEN e.value ELSE '{}' END END,
+              CASE
+                WHEN substr(r.steps,1,1)='o' THEN r.value
+                ELSE r.value||(
+                  SELECT CASE
+                    WHEN substr(r.steps,1,1) IN ('s','l')
+                      THEN replace(
+                        coalesce(CASE substr(r.steps,1,1) WHEN 'l' THEN lower(t) ELSE t END,''),char(1),char(1)||char(2)
+                      )||char(1)||char(1)
+                    WHEN substr(r.steps,1,1)='t'
+                      THEN (
+                        SELECT CAST(
+                          20000000000000+CAST(substr(r.steps,2,1)||'1' AS BIGINT)*(
+                            strftime('%s',substr(z,1,19))+62135596800-CAST(substr(z,length(z)-5,1)||'60' AS BIGINT)*(
+                              CAST(substr(z,length(z)-4,2) AS BIGINT)*60+CAST(substr(z,length(z)-1,2) AS BIGINT)
+                            )
+                          ) AS TEXT
+                        )||CAST(
+                          20000000000+CAST(substr(r.steps,2,1)||'1' AS BIGINT)*CAST(
+                            substr(ltrim(substr(z,20,length(z)-25),'.')||'000000000',1,9) AS BIGINT
+                          ) AS TEXT
+                        )
+                        FROM (SELECT replace(coalesce(t,'0001-01-01T00:00:00Z'),'Z','+00:00') AS z LIMIT -1 OFFSET 0) z
+                        WHERE z GLOB '[0-9][0-9][0-9][0-9]-[0-9][0-9]-[0-9][0-9]T[0-9][0-9]:[0-9][0-9]:[0-9][0-9]*[-+][0-9][0-9]:[0-9][0-9]'
+                          AND rtrim(substr(z,20,length(z)-25),'0123456789') IN ('','.')
+                      )
+                    WHEN NOT e.type='text'
+                      THEN (
+                        SELECT CASE
+                          WHEN digits LIKE '0%' THEN '2000000000000020000000000'
+                          WHEN abs(power)<=400
+                            THEN CAST(
+                              20000000000000+sign*(
+                                CAST(500+power AS BIGINT)*10000000000+CAST(substr(digits,1,10) AS BIGINT)
+                              ) AS TEXT
+                            )||CAST(20000000000+sign*CAST(substr(digits,11,10) AS BIGINT) AS TEXT)
+                        END
+                        FROM (
+                          SELECT sign,ltrim(replace(mantissa,'.',''),'0')||'00000000000000000000' AS digits,
+                            exponent+instr(mantissa||'.','.')-1-length(replace(mantissa,'.',''))+length(
+                              ltrim(replace(mantissa,'.',''),'0')
+                            ) AS power
+                          FROM (
+                            SELECT sign,substr(n,1,instr(n||'e','e')-1) AS mantissa,
+                              coalesce(CAST(nullif(substr(n,instr(n||'e','e')+1),'') AS NUMERIC),0) AS exponent
+                            FROM (
+                              SELECT ltrim(lower(coalesce(t,'0')),'-') AS n,
+                                CASE WHEN t LIKE '-%' THEN -1 ELSE 1 END*CAST(substr(r.steps,2,1)||'1' AS BIGINT) AS sign
+                              LIMIT -1 OFFSET 0
+                            ) a
+                            LIMIT -1 OFFSET 0
+                          ) b
+                          LIMIT -1 OFFSET 0
+                        ) c
+                      )
+                  END
+                  FROM (
+                    SELECT CASE
+                      typeof(e.atom) WHEN 'real' THEN trim(json_extract(e.json,e.fullkey,'$.none'),'[,nul]') ELSE e.atom||''
+                    END AS t
+                    LIMIT -1 OFFSET 0
+                  ) t
+                  WHERE (typeof(e.key)='integer' AND e.type NOT IN ('object','array'))
+                )
+              END,
+              r.room+CASE WHEN substr(r.steps,1,1)='o' THEN 0 WHEN substr(r.steps,1,1) IN ('s','l') THEN 2 ELSE 25 END,
+              r.place+coalesce(e.key+0,0),
+              e.type='null'
+                OR e.type='text'
+                  AND CASE
+                    typeof(e.atom) WHEN 'real' THEN trim(json_extract(e.json,e.fullkey,'$.none'),'[,nul]') ELSE e.atom||''
+                  END=''
+            FROM r
+              CROSS JOIN json_each(
+                coalesce(
+                  (
+                    SELECT CASE
+                      WHEN max(m.id) IS NULL THEN NULL
+                      WHEN typeof(m.atom) IN ('text','integer') THEN json_array(m.atom)
+                      ELSE json_extract(m.json,m.fullkey,'$.none')
+                    END
+                    FROM json_each(
+                      coalesce(r.object,CASE WHEN json_valid(CAST(d.source AS TEXT)) THEN CAST(d.source AS TEXT) END),
+                        CASE WHEN r.object IS NULL THEN '$.context' ELSE '$' END
+                    ) m
+                    WHERE m.key GLOB substr(r.steps,4,instr(r.steps,';')-4) AND m.type<>'null'
+                  ),
+                    CASE WHEN substr(r.steps,3,1)='*' THEN '[[]]' ELSE '[null]' END
+                ),
+                  CASE WHEN substr(r.steps,3,1)='*' THEN '$[0]' ELSE '$' END
+              ) e
+            WHERE (substr(r.steps,3,1)='*' OR e.key=0) AND r.steps<>'' AND coalesce(e.key+0,0)<=100
+          )
+          SELECT coalesce(value,'') AS value,
+            CASE
+              WHEN value IS NULL THEN 5
+              WHEN place=100 THEN 4
+              WHEN instr(value,char(0)) THEN 3
+              WHEN length(CAST(value AS BLOB))>room THEN 2
+              WHEN is_empty THEN 0
+              ELSE 1
+            END AS verdict
+          FROM r
+          WHERE steps=''
+        )
+      )
+    ) j
+  LIMIT -1 OFFSET 0
+) w
+GROUP BY w.list,w.id
+ORDER BY w.list,w.id;
 
 -- versions of runs
 SELECT coalesce(
@@ -13559,3 +15150,11 @@ SET trimmed=(SELECT max(CASE WHEN writes=0 THEN low+1 ELSE low END) FROM quorate
 WHERE w.definition_id=?1
   AND w.trimmed<(SELECT max(CASE WHEN writes=0 THEN low+1 ELSE low END) FROM quorate_marks WHERE definition_id=?1 AND token<?2)
   AND true;
+
+-- write loop report
+DELETE FROM quorate_replies WHERE execution_id='quorate/loops' AND (expires+0<CAST(?1 AS BIGINT)/1000 OR call_id=?2);
+
+-- write loop report
+INSERT INTO quorate_replies(execution_id,call_id,expires,data)
+VALUES('quorate/loops',?2,CAST(?1 AS BIGINT)/1000,?3)
+ON CONFLICT DO NOTHING;

@@ -68,13 +68,9 @@ func (rs *recordSet) hasExpired(loaded *store.Execution) bool {
 	return hidden.Of(rs.s.st).Expiry().HasEnded(loaded)
 }
 
-// deleteExpiredDuplicate reports whether a declaration has failed with err because of a record that is now deleted.
-func (rs *recordSet) deleteExpiredDuplicate(ctx context.Context, err error) bool {
-	duplicate, ok := errors.AsType[*keys.DuplicateError](err)
-	if !ok {
-		return false
-	}
-	for _, id := range duplicate.IDs {
+// deleteExpiredViolator reports whether a declaration has failed with err because of a record that is now deleted.
+func (rs *recordSet) deleteExpiredViolator(ctx context.Context, err error) bool {
+	for _, id := range keys.Violators(err) {
 		e, err := rs.s.st.Load(ctx, id)
 		if err == nil && rs.hasExpired(e) {
 			// Each further one would cost another pass over all records. If the sweep fails, it only saves nothing.

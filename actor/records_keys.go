@@ -24,14 +24,16 @@ import (
 //
 // A field is a string, a number, a bool, a time.Time, a type with MarshalText or MarshalJSON, or a pointer to one. One field
 // may be a slice of those, and the record then has a key for each distinct element. Any other key is [store.ErrInvalid]. So
-// is one whose field T's own JSON methods store under another name, or whose name differs only in case from another field's.
+// is one whose field T's own JSON methods store under another name. If a field's name differs only in case from another's,
+// its key must be plain, and the field must always be stored.
 //
 // Like Go's decoder, the database ignores the case of stored names, and takes a missing or null member for the zero value.
 // Texts compare byte for byte, times as instants, and numbers by the first 20 digits of their JSON. A type with its own JSON,
 // a []byte and a field with the option "string" compare by their stored text, and so cannot have desc or a bound.
 //
 // A key that is only the name of a top-level string, integer or type with its own JSON is a plain key, which costs a write
-// less. It cannot sort, and a record whose member is missing, null or an empty string lacks it.
+// less. It cannot sort, and a record whose member is missing, null or an empty string lacks it. If a record has
+// the name in several spellings, the exact one counts.
 //
 // # Limits
 //
@@ -123,7 +125,7 @@ func (rs *recordSet) ensure(ctx context.Context, key string, isUnique bool) erro
 	command := "quorate migrate " + flag + " " + field.Argument()
 	request := keys.Request{Field: field, IsUnique: isUnique, RefusesGaps: isUnique && typed.FillsGaps(), KnowsKinds: true, Command: command}
 	err = keys.Declare(ctx, rs.s.st.Engine(), request)
-	for rs.deleteExpiredDuplicate(ctx, err) {
+	for rs.deleteExpiredViolator(ctx, err) {
 		err = keys.Declare(ctx, rs.s.st.Engine(), request)
 	}
 	if _, isDuplicate := errors.AsType[*keys.DuplicateError](err); isDuplicate {

@@ -9,6 +9,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/quorate/quorate/internal/sql/inboxrow"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -52,7 +53,7 @@ func (c keysCase) aKeyIsWhatTheDecoderReads() {
 	c.wantHolder("bob@x", "bob")
 	c.wantListed(c.members.Where("email", "bob@x"), "bob")
 	c.wantTaken(wantErr(c, older.Save(ctx, Record[untagged]{Value: untagged{Email: "bob@x"}})))
-	c.createRaw(c.definition, "cy", `{"email":"earlier@x","EMAIL":"cy@x","eMail":null}`)
+	c.createRaw(c.definition, "cy", `{"Email":"earlier@x","EMAIL":"cy@x","email":null}`)
 	c.wantHolder("cy@x", "cy")
 	c.wantHolder("earlier@x", "")
 
@@ -87,10 +88,19 @@ func (c keysCase) aKeyThatIsNotStoredIsRefused() {
 	}
 	c.must(RecordsOf[nested](c.s, c.definition).EnsureUnique(ctx, "Peer.Host"))
 
-	type twins struct{ ID, Id string }
-	err := RecordsOf[twins](c.s, c.definition).EnsureIndex(ctx, "ID")
-	c.wantIs(err, store.ErrInvalid)
-	c.wantNamed(err, `"Id"`)
+	type twins struct {
+		ID string
+		Id string `json:",omitempty"`
+	}
+	pairs := RecordsOf[twins](c.s, c.definition)
+	for _, key := range []string{"Id", "ID desc"} {
+		c.wantIs(pairs.EnsureIndex(ctx, key), store.ErrInvalid)
+	}
+	await(c, pairs.Save(ctx, Record[twins]{ID: c.id("a"), Value: twins{"a", "shared"}}))
+	c.must(pairs.EnsureUnique(ctx, "ID"))
+	await(c, pairs.Save(ctx, Record[twins]{ID: c.id("b"), Value: twins{"b", "shared"}}))
+	wantErr(c, pairs.Save(ctx, Record[twins]{Value: twins{"a", "other"}}), store.ErrTaken)
+	await(c, pairs.LoadBy(ctx, "ID", "b"))
 }
 
 func (c keysCase) anAddedIntegerNeedsOmitzero() {
@@ -105,6 +115,13 @@ func (c keysCase) anAddedIntegerNeedsOmitzero() {
 	ctx, withBare, withTag := c.Context(), RecordsOf[bare](c.s, c.definition), RecordsOf[tagged](c.s, c.definition)
 	await(c, c.save("a", member{}))
 	await(c, c.save("b", member{}))
+	// Typed calls see neither an expired record nor work that was cancelled before it began, so they cannot mend those.
+	expired, unbegun := store.NewExecution(c.definition), store.NewExecution(c.definition)
+	expired.ID, expired.ExpiresAt, unbegun.ID = c.id("0"), time.Now().Add(-time.Second), c.id("1")
+	c.must(unbegun.History.Set(inboxrow.Unstarted, true))
+	for _, e := range []*store.Execution{expired, unbegun} {
+		c.must(errOf(c.rival.Sync().Save(ctx, e)))
+	}
 	all := []string{"ChatID", "Team, ChatID"}
 	wantRefused := func() {
 		for _, key := range all {

@@ -23,8 +23,7 @@ func (r *Records[T]) Update(ctx context.Context, id string, fn func(*T, *store.C
 // value of T, and only then is c.Execution.Version 0. If several callers in any processes try to create the record, one
 // succeeds, and the functions of the others run on its value.
 //
-// A skip creates no record, unless fn has set a ProcessedEvent. The record must remember that event, so it is created
-// without any field.
+// A skip creates no record, and only a record can remember a ProcessedEvent. To remember the first event, return nil.
 //
 // If the id belongs to another definition, Upsert changes nothing and fails with [store.ErrInvalid].
 func (r *Records[T]) Upsert(ctx context.Context, id string, fn func(*T, *store.Commit) error) *Future[T] {

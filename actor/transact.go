@@ -250,7 +250,8 @@ func (tx *Tx) change(v *view, base *store.Execution, fn func(*store.Commit) erro
 	c := &store.Commit{Execution: base.Clone()}
 	err := v.call(fn, c)
 	isSkip := errors.Is(err, store.ErrSkip)
-	if isSkip && c.ProcessedEvent == "" && len(c.Fires) == 0 {
+	handlesInput := c.ProcessedEvent != "" || len(c.Fires) > 0
+	if isSkip && (!handlesInput || v.state == nil) { // Creating a record for its event would bring back one that has expired.
 		return nil
 	}
 	if isSkip {

@@ -12,7 +12,7 @@ import (
 func TestSkipsOnEachEngine(t *testing.T) {
 	runOnEachEngine(t, map[string]func(*recordsCase){
 		"event":                 (*recordsCase).everyCallRemembersASkippedEvent,
-		"event of a new record": (*recordsCase).aSkippedEventCreatesItsRecord,
+		"event of a new record": (*recordsCase).aSkipCreatesNoRecord,
 		"events in one commit":  (*recordsCase).skippedEventsShareACommit,
 		"rescheduled timer":     (*recordsCase).aSkipSparesATimerOfALaterVersion,
 		"discarded transaction": (*recordsCase).aDiscardedTransactionRemembersNothing,
@@ -81,16 +81,13 @@ func (c *recordsCase) everyCallRemembersASkippedEvent() {
 	c.wantEmitted(emitted...)
 }
 
-func (c *recordsCase) aSkippedEventCreatesItsRecord() {
+func (c *recordsCase) aSkipCreatesNoRecord() {
 	ctx := c.Context()
 	await(c, c.invoices.Upsert(ctx, c.id("0"), setNumber("e1", 0)))
 	await(c, c.s.Transact(ctx, func(tx *Tx) error { return c.invoices.In(tx).Upsert(c.id("1"), setNumber("e1", 0)) }))
 	for _, name := range []string{"0", "1"} {
-		c.wantStored(name, `{}`)
-		await(c, c.invoices.Upsert(ctx, c.id(name), setNumber("e2", 1)))
-		wantErr(c, c.invoices.Upsert(ctx, c.id(name), setNumber("e1", 0)), store.ErrGone)
+		wantErr(c, c.invoices.Load(ctx, c.id(name)), store.ErrNotFound)
 	}
-	c.wantNumbers(1, 1)
 }
 
 func (c *recordsCase) skippedEventsShareACommit() {

@@ -144,7 +144,7 @@ func TestWorkIsNoRecord(t *testing.T) {
 				t.Errorf("Load of %s: %v", id, err)
 			}
 			_, err := bills.Upsert(ctx, id, func(b *bill, _ *store.Commit) error { b.Total++; return nil }).Await(ctx)
-			if !errors.Is(err, store.ErrNotFound) {
+			if !errors.Is(err, store.ErrInvalid) {
 				t.Errorf("Upsert of %s: %v", id, err)
 			}
 		}

@@ -82,7 +82,7 @@ func TestStatusAndInspect(t *testing.T) {
 			s := of()
 			return s.Due.N == 0 && s.Late() == 0 && s.Retrying.N == 1 && s.Parked.N == 1 && s.Delayed.N == 2 && s.Running.N == 3 && s.Processes == 1 && s.Slots == store.Slots
 		})
-		groups, more, err := tables.Inbox{Store: other.Store().Sync()}.FailedEvents(t.Context(), tables.FailedQuery{Error: "bank 9 is closed"})
+		groups, more, err := tables.Inbox{Store: other.Store().Sync()}.FailedEvents(t.Context(), tables.FailedQuery{Error: "bank # is closed"})
 		if err != nil || more || len(groups) != 1 || groups[0].Error != "bank 8 is closed" || len(groups[0].Seqs) != 1 {
 			t.Errorf("%v, %v, %v", groups, more, err)
 		}

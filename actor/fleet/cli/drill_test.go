@@ -48,7 +48,7 @@ func TestDrill(t *testing.T) {
 		s.start("order", "acme/", n)
 		time.Sleep(time.Minute)
 		s.cli("status", alarm, counted+` runs retrying at charge for 1m0\ds`, "connection refused", "jobs -state retrying -definition order")
-		s.cli("list -definition order -step charge -state retrying", `acme/0 +order +retrying +charge \(retrying`)
+		s.cli("list -definition order -step charge -state retrying", `acme/0 +order +running +charge \(retrying`)
 		s.browse("?", alarm, `connection refused runs of order are retrying at charge for 1m0\ds.* Retry all`)
 		s.browse("?view=executions&definition=order&step=charge&state=retrying", "acme/0 order retrying")
 		s.down.Store(false)

@@ -121,12 +121,13 @@ var insertKeys = `INSERT INTO quorate_keys SELECT new.id,n,CASE` +
 // PlainRows returns a query for the key that a document has in a plain field, as the columns value and verdict. It has no
 // row if the member is missing, null or empty. source is the result of [KeySource].
 //
-// Like Go's decoder, it reads the last member whose name matches, whatever its case.
+// It reads the member with exactly the field's name, or else the last whose name differs only in case. A type may have two
+// such fields, so another spelling must not replace the key that release 0.14 has stored.
 func PlainRows(d engine.Dialect, source, field string) string {
 	key := plainKeySQLite(source, field)
 	if d == engine.PostgreSQL {
 		key = `(SELECT nullif(m.value,'') FROM json_each_text(` + source + `) WITH ORDINALITY m` +
-			` WHERE lower(m.key COLLATE "C")=lower(` + field + ` COLLATE "C") AND m.value IS NOT NULL ORDER BY m.ordinality DESC LIMIT 1)`
+			` WHERE lower(m.key COLLATE "C")=lower(` + field + ` COLLATE "C") AND m.value IS NOT NULL ORDER BY m.key=` + field + ` DESC,m.ordinality DESC LIMIT 1)`
 	}
 	return `SELECT v AS value,CASE WHEN ` + hasNUL(d, "v") + ` THEN ` + HasNUL.sql() +
 		` WHEN ` + isTooLong(d, "v", strconv.Itoa(MaxKeySize)) + ` THEN ` + TooLong.sql() + ` ELSE ` + Exclusive.sql() + ` END AS verdict` +
@@ -136,15 +137,15 @@ func PlainRows(d engine.Dialect, source, field string) string {
 // plainKeySQLite returns an expression for the key in a field of a document, or null if there is none.
 func plainKeySQLite(data, field string) string {
 	key := `WHEN typeof(m.atom)='real' THEN ` + numberText("m") + ` ELSE nullif(m.value||'','')`
-	return ofLastMember(key, ifValid(data)+`,'$.context'`, `=`+field+` COLLATE NOCASE`)
+	return ofBestMember(key, ifValid(data)+`,'$.context'`, `=`+field+` COLLATE NOCASE`, `(m.key=`+field+`)<<32|m.id`)
 }
 
-// ofLastMember returns a subquery of SQLite for the branches of a CASE. They see, as m, the last member of an object that
+// ofBestMember returns a subquery of SQLite for the branches of a CASE. They see, as m, the member of the highest rank that
 // is not null, and whose name passes a test. object is the arguments of json_each.
 //
 // The aggregate selects that row, and costs less than sorting.
-func ofLastMember(branches, object, test string) string {
-	return `(SELECT CASE WHEN max(m.id) IS NULL THEN NULL ` + branches + ` END FROM json_each(` + object + `) m WHERE m.key` + test + ` AND m.type<>'null')`
+func ofBestMember(branches, object, test, rank string) string {
+	return `(SELECT CASE WHEN max(` + rank + `) IS NULL THEN NULL ` + branches + ` END FROM json_each(` + object + `) m WHERE m.key` + test + ` AND m.type<>'null')`
 }
 
 // ifValid returns the text of a document, or null if another service has stored something that is not JSON.

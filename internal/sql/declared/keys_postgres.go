@@ -35,6 +35,8 @@ func (f keysFunction) definer() migration.Definer {
 // A writer at REPEATABLE READ would miss the declarations and keys that were added after its snapshot. Whoever adds those
 // also updates the row of quorate_keys_changed, so that such a writer gets a serialization failure.
 //
+// The first way to read the context parses less often, but fails for a NUL and for what is not JSON.
+//
 // A key stays behind if its record changes while the triggers are off. So a key is taken only if its holder still has it.
 // The holder may also lose the key and regain it during that check, but its row then has another xmin.
 func (f keysFunction) body() string {
@@ -55,7 +57,12 @@ BEGIN
 	IF TG_OP='DELETE' THEN
 		RETURN NULL;
 	END IF;
-	context:=` + KeySource(engine.PostgreSQL, "NEW.data") + `;
+	BEGIN
+		context:=NEW.data::json->'context';
+		context:=CASE json_typeof(context) WHEN 'object' THEN context END;
+	EXCEPTION WHEN others THEN
+		context:=` + KeySource(engine.PostgreSQL, "NEW.data") + `;
+	END;
 	SELECT array_agg(name),array_agg(field),array_agg(value),array_agg(verdict),array_agg(is_unique),array_agg(is_unique||name||' '||value),
 		ARRAY(SELECT (` + f.isUnique + `)||name||' '||value FROM ` + f.keys + ` WHERE execution_id=NEW.id COLLATE "C")
 		INTO names,fields,keys,verdicts,uniques,wanted,stored

@@ -77,7 +77,7 @@ type element struct {
 func elementSQLite(data string) element {
 	object := `coalesce(r.object,` + ifValid(data) + `),CASE WHEN r.object IS NULL THEN '$.context' ELSE '$' END`
 	// A path finds the first of several members with one name, so it serves only where the row's own value would not do.
-	member := ofLastMember(`WHEN typeof(m.atom) IN ('text','integer') THEN json_array(m.atom) ELSE `+asArray("m"), object, ` GLOB substr(r.steps,4,instr(r.steps,';')-4)`)
+	member := ofBestMember(`WHEN typeof(m.atom) IN ('text','integer') THEN json_array(m.atom) ELSE `+asArray("m"), object, ` GLOB substr(r.steps,4,instr(r.steps,';')-4)`, `m.id`)
 	return element{
 		from: `json_each(coalesce(` + member + `,CASE WHEN ` + stepIsSlice + ` THEN '[[]]' ELSE '[null]' END),CASE WHEN ` + stepIsSlice + ` THEN '$[0]' ELSE '$' END) e` +
 			` WHERE (` + stepIsSlice + ` OR e.key=0)`,

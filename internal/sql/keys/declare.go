@@ -91,7 +91,7 @@ func (r Request) isContradictedBy(d Declaration) bool {
 // Declare makes the database keep the keys of a field, and returns when all records have theirs. It only reads if that is
 // so already. It may be interrupted, repeated, and run by several processes at once.
 //
-// If a stored record violates the declaration, the error is a [*DuplicateError] or an [*engine.InvalidError]. Declare then
+// If a stored record violates the declaration, the error is a [*DuplicateError], a [*GapError] or an [*engine.InvalidError]. Declare then
 // withdraws the declaration, unless that was ready before.
 func Declare(ctx context.Context, eng engine.Engine, r Request) error {
 	if err := r.Field.Check(); err != nil {

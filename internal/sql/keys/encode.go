@@ -37,6 +37,20 @@ func member(object, name string) string {
 	return found
 }
 
+// plainMember is like member, but prefers the exact name: see [declared.PlainRows].
+func plainMember(object, name string) string {
+	found := null
+	for key, value := range jsontext.Parts(object) {
+		if value != null && jsontext.Unquote(key) == name {
+			found = value
+		}
+	}
+	if found == null {
+		return member(object, name)
+	}
+	return found
+}
+
 // In returns the JSON of the field in a record's context, or null.
 func (p Part) In(context string) string {
 	if !strings.Contains(p.Name, ".") {
@@ -155,7 +169,7 @@ func (f Field) UniqueIn(context string) []string {
 
 func (f Field) in(context string, needsLast bool) (values []string, fits bool) {
 	if f.Form() == Plain {
-		if text := textOf(member(context, f.Name)); text != "" {
+		if text := textOf(plainMember(context, f.Name)); text != "" {
 			return []string{text}, true
 		}
 		return nil, true

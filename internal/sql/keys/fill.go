@@ -21,6 +21,27 @@ func (e *DuplicateError) Error() string {
 	return fmt.Sprintf("the records %q and %q have the same key", e.IDs[0], e.IDs[1])
 }
 
+// GapError names a record that violates [Request.RefusesGaps]. It matches [engine.ErrInvalid].
+type GapError struct{ ID string }
+
+func (e *GapError) Error() string {
+	return fmt.Sprintf("%v: the record %q lacks the key's last field, so its next update would take the key of the zero value, which only one record can have; "+
+		"tag the field with omitzero, or give it a value in all records", engine.ErrInvalid, e.ID)
+}
+
+func (e *GapError) Unwrap() error { return engine.ErrInvalid }
+
+// Violators returns the records that a duplicate or a gap is about, or nil for another error.
+func Violators(err error) []string {
+	if duplicate, ok := errors.AsType[*DuplicateError](err); ok {
+		return duplicate.IDs[:]
+	}
+	if gap, ok := errors.AsType[*GapError](err); ok {
+		return []string{gap.ID}
+	}
+	return nil
+}
+
 // filling gives a definition's records their keys, a page at a time. A write can move a record behind the cursor, but then
 // the triggers give it its keys.
 type filling struct {
@@ -81,11 +102,11 @@ func (f *filling) repairs(sql fillSQL, found finding) (stmts []engine.Statement)
 func (f *filling) advance(rows []query.Row) (found finding, violation error) {
 	for _, row := range rows {
 		list, id, verdict, holder := row.Text(0), row.Text(1), declared.Verdict(row.Int(2)), row.Text(3)
-		wanted, matching, stored := row.Int(4), row.Int(5), row.Int(6)
-		if violation := f.violationBy(id, verdict, holder); violation != nil {
+		wanted, matching, stored, isGap := row.Int(4), row.Int(5), row.Int(6), row.Int(7) == 1
+		if violation := f.violationBy(id, verdict, holder, isGap); violation != nil {
 			return found, violation
 		}
-		f.hasGaps = f.hasGaps || verdict == declared.Shared
+		f.hasGaps = f.hasGaps || isGap
 		found.lacksKeys = found.lacksKeys || matching < wanted
 		found.hasStaleKeys = found.hasStaleKeys || matching < stored
 		if found == (finding{}) {
@@ -97,16 +118,14 @@ func (f *filling) advance(rows []query.Row) (found finding, violation error) {
 }
 
 // violationBy returns why a record cannot get its keys, or nil. holder is another record that has one of them.
-func (f *filling) violationBy(id string, verdict declared.Verdict, holder string) error {
+func (f *filling) violationBy(id string, verdict declared.Verdict, holder string, isGap bool) error {
 	switch {
 	case verdict > declared.Exclusive:
 		return invalidKey(fmt.Sprintf("the key of the record %q", id), verdict)
 	case holder != "":
 		return &DuplicateError{[2]string{holder, id}}
-	case verdict == declared.Shared && f.RefusesGaps:
-		const reason = "lacks the key's last field, so its next update would take the key of the zero value, which only one record can have; " +
-			"tag the field with omitzero, or give it a value in all records"
-		return &engine.InvalidError{Field: fmt.Sprintf("the record %q", id), Reason: reason}
+	case isGap && f.RefusesGaps:
+		return &GapError{id}
 	}
 	return nil
 }

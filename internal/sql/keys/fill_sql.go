@@ -5,6 +5,7 @@ import (
 	"strconv"
 
 	"github.com/quorate/quorate/internal/sql/declared"
+	"github.com/quorate/quorate/internal/sql/facts"
 	"github.com/quorate/quorate/internal/sql/query"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -71,11 +72,14 @@ func (s fillSQL) deleteStale() string {
 }
 
 // verify returns a row for each record of the page. It has the worst verdict, another record that has one of its unique keys,
-// and the numbers of its wanted, matching and stored keys.
+// the numbers of its wanted, matching and stored keys, and whether it is a gap.
 func (s fillSQL) verify() string {
 	holder := fmt.Sprintf(`min(CASE WHEN %s AND w.verdict=%d THEN nullif(%s,w.id) END)`, isUnique, declared.Exclusive, s.form.HolderOf("?1", "w.value"))
-	return fmt.Sprintf(`SELECT w.list AS list,w.id AS id,coalesce(max(w.verdict),%d) AS verdict,%s AS holder,count(DISTINCT w.value) AS wanted,%s AS matching,%s AS stored`+
-		` FROM %s GROUP BY w.list,w.id ORDER BY w.list,w.id`, declared.Shared, holder, s.countMatching(), s.countStored(), s.wanted(s.page()))
+	// Work that has not begun has no state yet, and gets its first one as a whole.
+	isBegun := `(SELECT CASE WHEN ` + facts.SQLMayLackFirstEvent(s.dialect, "e") + ` THEN 0 ELSE 1 END FROM executions e WHERE ` + query.InByteOrder(s.dialect, "e.id") + `=w.id)`
+	isGap := fmt.Sprintf(`CASE WHEN %s AND coalesce(max(w.verdict),%d)=%[2]d THEN %s ELSE 0 END`, isUnique, declared.Shared, isBegun)
+	return fmt.Sprintf(`SELECT w.list AS list,w.id AS id,coalesce(max(w.verdict),%d) AS verdict,%s AS holder,count(DISTINCT w.value) AS wanted,%s AS matching,%s AS stored,%s AS gap`+
+		` FROM %s GROUP BY w.list,w.id ORDER BY w.list,w.id`, declared.Shared, holder, s.countMatching(), s.countStored(), isGap, s.wanted(s.page()))
 }
 
 func (s fillSQL) storedKeys() string {

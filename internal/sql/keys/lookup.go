@@ -82,7 +82,7 @@ func (l Lookup) plainKey() (Key, error) {
 		return Key{}, refuseKey(name, fmt.Sprintf("needs one value, not %d; to sort by it, declare and use %q", len(l.Values), name+" asc"))
 	}
 	if isEmpty(l.Values[0][0]) {
-		return Key{}, refuseKey(name, fmt.Sprintf("lacks the records whose field is empty or omitted; to list them, declare and use %q", name+" asc"))
+		return Key{}, refuseKey(name, fmt.Sprintf("has no entry for an empty or omitted value; to find records with that value, declare %q and use Where", name+" asc"))
 	}
 	k := Key{l.Field, textOf(l.Values[0][0])}
 	return k, k.Check()

@@ -15,8 +15,9 @@ import (
 func (k *Typed) CheckStored() error {
 	for i, f := range k.fields {
 		name := unescape(k.spec[i].Name)
-		if twin := k.twinOf(f); twin != "" {
-			const reason = "has the field %q, and a stored member cannot be told from one of the field %q, whose name differs only in case; give one of them another JSON name"
+		isFoundExactly := k.isPlain() && !f.mayBeOmitted() && !f.isOptional
+		if twin := k.twinOf(f); twin != "" && !isFoundExactly {
+			const reason = "has the field %q, which could be confused with the field %q; such a key must be the bare name of a field that is always stored, without omitempty, omitzero or a pointer"
 			return refuseKey(k.spec.Text(), fmt.Sprintf(reason, name, twin))
 		}
 		if !k.isWritten(i) {
@@ -61,9 +62,10 @@ func (k *Typed) isWritten(i int) (isWritten bool) {
 	}
 	values := k.spec[i].valuesIn(text)
 	_, fits := k.spec.extend([]string{""}, i, values)
-	isPlain := Field{Name: k.Name}.Form() == Plain
-	return len(values) == 1 && values[0] != null && (fits || isPlain)
+	return len(values) == 1 && values[0] != null && (fits || k.isPlain())
 }
+
+func (k *Typed) isPlain() bool { return Field{Name: k.Name}.Form() == Plain }
 
 // allocate fills and follows pointers.
 func allocate(v reflect.Value) reflect.Value {

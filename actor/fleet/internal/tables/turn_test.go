@@ -47,7 +47,7 @@ func TestARunWhoseOwnSQLIsRefusedReadsAsRetrying(t *testing.T) {
 		if !inView(`state='retrying' AND error LIKE '%ledger%'`)() {
 			t.Errorf("the view has %q", w.column(`SELECT state||' '||coalesce(error,'') AS x FROM quorate_jobs`))
 		}
-		if s := standing(); s.String() != "running (retrying)" || !strings.Contains(s.At.Error, "ledger") {
+		if s := standing(); s.String() != "retrying" || !strings.Contains(s.At.Error, "ledger") {
 			t.Errorf("a list has %+v", s)
 		}
 		for _, definition := range []string{"", "booking"} {

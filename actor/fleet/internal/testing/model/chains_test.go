@@ -40,11 +40,17 @@ func TestChains(t *testing.T) {
 func generateChain(r *rand.Rand) []hop {
 	under := func() *string { return pick(r, nil, nil, nil, nil, new(""), new("acme/"), new("globex/")) }
 	chain := make([]hop, 1+r.IntN(4))
+	dependsOnSender := false // Once and For must then name their scope.
 	for i := range chain {
 		h := hop{Via: pick(r, viaEnqueue, viaEnqueueTo, viaSendTo, viaReplacing), Under: under(), Failures: r.IntN(3)}
 		h.ID = pick(r, "", "acme/", "acme/eu/", "globex/") + pick(r, "ann", "bob")
+		dependsOnSender = h.Via == viaSendTo || h.Via == viaReplacing || dependsOnSender && h.Under == nil
 		for range r.IntN(4) {
-			h.Mails = append(h.Mails, posting{pick(r, viaEnqueue, viaOnce, viaFor, viaEnqueueTo), under()})
+			mail := posting{pick(r, viaEnqueue, viaOnce, viaFor, viaEnqueueTo), under()}
+			if dependsOnSender && mail.Under == nil && (mail.Via == viaOnce || mail.Via == viaFor) {
+				mail.Under = new("acme/")
+			}
+			h.Mails = append(h.Mails, mail)
 		}
 		chain[i] = h
 	}

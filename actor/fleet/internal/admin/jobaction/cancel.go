@@ -2,6 +2,7 @@ package jobaction
 
 import (
 	"context"
+	"errors"
 	"slices"
 	"time"
 
@@ -146,7 +147,9 @@ func (w *work) askToEnd(ctx context.Context, d control.Definition, p *plan) erro
 	jobs := p.Selected
 	first := jobs[max(0, slices.IndexFunc(jobs, isDue))]
 	start := &store.InboxEntry{Seq: first.Seq, Send: store.Send{DefinitionID: first.Definition, ExecutionID: first.ID}}
-	if err := w.Mender.CancelQueued(ctx, &queued.Execution{First: start}); err != nil {
+	err := w.Mender.CancelQueued(ctx, &queued.Execution{First: start})
+	isCountedRepeat := w.CountsRepeats && errors.Is(err, control.ErrUnchanged)
+	if err != nil && !isCountedRepeat {
 		return err
 	}
 	if !d.IsJob {

@@ -2147,12 +2147,17 @@ BEGIN
 	IF TG_OP='DELETE' THEN
 		RETURN NULL;
 	END IF;
-	context:=CASE %6$s(NEW.data,'context') WHEN 'object' THEN %5$s(replace(replace(NEW.data,'\\','\u005c'),'\u0000','nul-5c1e7b0a93d4f268'),'context')::json END;
+	BEGIN
+		context:=NEW.data::json->'context';
+		context:=CASE json_typeof(context) WHEN 'object' THEN context END;
+	EXCEPTION WHEN others THEN
+		context:=CASE %6$s(NEW.data,'context') WHEN 'object' THEN %5$s(replace(replace(NEW.data,'\\','\u005c'),'\u0000','nul-5c1e7b0a93d4f268'),'context')::json END;
+	END;
 	SELECT array_agg(name),array_agg(field),array_agg(value),array_agg(verdict),array_agg(is_unique),array_agg(is_unique||name||' '||value),
 		ARRAY(SELECT (name>='u')||name||' '||value FROM %2$s WHERE execution_id=NEW.id COLLATE "C")
 		INTO names,fields,keys,verdicts,uniques,wanted,stored
 		FROM (SELECT f.name,f.field AS field,k.value,k.verdict,f.is_unique=1 AND k.verdict=1 AS is_unique
-			FROM %1$s f CROSS JOIN LATERAL (SELECT v AS value,CASE WHEN strpos(v,'nul-5c1e7b0a93d4f268')>0 THEN 3 WHEN octet_length(v)>1024 THEN 2 ELSE 1 END AS verdict FROM (SELECT (SELECT nullif(m.value,'') FROM json_each_text(context) WITH ORDINALITY m WHERE lower(m.key COLLATE "C")=lower(f.field COLLATE "C") AND m.value IS NOT NULL ORDER BY m.ordinality DESC LIMIT 1) AS v OFFSET 0) p WHERE v IS NOT NULL) k WHERE f.definition_id=NEW.definition_id COLLATE "C") k;
+			FROM %1$s f CROSS JOIN LATERAL (SELECT v AS value,CASE WHEN strpos(v,'nul-5c1e7b0a93d4f268')>0 THEN 3 WHEN octet_length(v)>1024 THEN 2 ELSE 1 END AS verdict FROM (SELECT (SELECT nullif(m.value,'') FROM json_each_text(context) WITH ORDINALITY m WHERE lower(m.key COLLATE "C")=lower(f.field COLLATE "C") AND m.value IS NOT NULL ORDER BY m.key=f.field DESC,m.ordinality DESC LIMIT 1) AS v OFFSET 0) p WHERE v IS NOT NULL) k WHERE f.definition_id=NEW.definition_id COLLATE "C") k;
 	IF NOT stored<@coalesce(wanted,'{}') THEN
 		DELETE FROM %2$s WHERE execution_id=NEW.id COLLATE "C" AND (name>='u')||name||' '||value<>ALL(coalesce(wanted,'{}'));
 	END IF;
@@ -2168,7 +2173,7 @@ BEGIN
 		EXECUTE format('SELECT data FROM %%s WHERE id=$1 AND definition_id=$2',coalesce(pg_partition_root(TG_RELID),TG_RELID::regclass))
 			INTO document USING holder,NEW.definition_id;
 		context:=CASE %6$s(document,'context') WHEN 'object' THEN %5$s(replace(replace(document,'\\','\u005c'),'\u0000','nul-5c1e7b0a93d4f268'),'context')::json END;
-		IF NOT EXISTS(SELECT 1 FROM %1$s f CROSS JOIN LATERAL (SELECT v AS value,CASE WHEN strpos(v,'nul-5c1e7b0a93d4f268')>0 THEN 3 WHEN octet_length(v)>1024 THEN 2 ELSE 1 END AS verdict FROM (SELECT (SELECT nullif(m.value,'') FROM json_each_text(context) WITH ORDINALITY m WHERE lower(m.key COLLATE "C")=lower(f.field COLLATE "C") AND m.value IS NOT NULL ORDER BY m.ordinality DESC LIMIT 1) AS v OFFSET 0) p WHERE v IS NOT NULL) k WHERE f.name=names[i] AND k.value=keys[i] AND k.verdict=1) THEN
+		IF NOT EXISTS(SELECT 1 FROM %1$s f CROSS JOIN LATERAL (SELECT v AS value,CASE WHEN strpos(v,'nul-5c1e7b0a93d4f268')>0 THEN 3 WHEN octet_length(v)>1024 THEN 2 ELSE 1 END AS verdict FROM (SELECT (SELECT nullif(m.value,'') FROM json_each_text(context) WITH ORDINALITY m WHERE lower(m.key COLLATE "C")=lower(f.field COLLATE "C") AND m.value IS NOT NULL ORDER BY m.key=f.field DESC,m.ordinality DESC LIMIT 1) AS v OFFSET 0) p WHERE v IS NOT NULL) k WHERE f.name=names[i] AND k.value=keys[i] AND k.verdict=1) THEN
 			DELETE FROM %2$s WHERE execution_id=holder AND name||''=names[i] AND value||''=keys[i] AND xmin=writer;
 			INSERT INTO %2$s VALUES(NEW.id,names[i],keys[i]) ON CONFLICT DO NOTHING;
 			CONTINUE WHEN FOUND;
@@ -2213,7 +2218,12 @@ BEGIN
 	IF TG_OP='DELETE' THEN
 		RETURN NULL;
 	END IF;
-	context:=CASE %6$s(NEW.data,'context') WHEN 'object' THEN %5$s(replace(replace(NEW.data,'\\','\u005c'),'\u0000','nul-5c1e7b0a93d4f268'),'context')::json END;
+	BEGIN
+		context:=NEW.data::json->'context';
+		context:=CASE json_typeof(context) WHEN 'object' THEN context END;
+	EXCEPTION WHEN others THEN
+		context:=CASE %6$s(NEW.data,'context') WHEN 'object' THEN %5$s(replace(replace(NEW.data,'\\','\u005c'),'\u0000','nul-5c1e7b0a93d4f268'),'context')::json END;
+	END;
 	SELECT array_agg(name),array_agg(field),array_agg(value),array_agg(verdict),array_agg(is_unique),array_agg(is_unique||name||' '||value),
 		ARRAY(SELECT (is_unique=1)||name||' '||value FROM %2$s WHERE execution_id=NEW.id COLLATE "C")
 		INTO names,fields,keys,verdicts,uniques,wanted,stored
@@ -10611,7 +10621,7 @@ FROM (
           SELECT nullif(m.value,'')
           FROM json_each_text(d.source) WITH ORDINALITY m
           WHERE lower(m.key COLLATE "C")=lower(?2 COLLATE "C") AND m.value IS NOT NULL
-          ORDER BY m.ordinality DESC
+          ORDER BY m.key=?2 DESC,m.ordinality DESC
           LIMIT 1
         ) AS v OFFSET 0
       ) p
@@ -17573,7 +17583,31 @@ SELECT w.list AS list,w.id AS id,coalesce(max(w.verdict),0) AS verdict,
   count(
     DISTINCT (SELECT k.value FROM quorate_keys k WHERE k.execution_id=w.id AND k.name||''=?1 AND k.value||''=w.value)
   ) AS matching,
-  (SELECT count(*) FROM quorate_keys k WHERE k.execution_id=w.id AND k.name||''=?1) AS stored
+  (SELECT count(*) FROM quorate_keys k WHERE k.execution_id=w.id AND k.name||''=?1) AS stored,
+  CASE
+    WHEN ?1>='u' AND coalesce(max(w.verdict),0)=0
+      THEN (
+        SELECT CASE
+          WHEN (
+            CASE
+              WHEN strpos(CAST(e.data AS TEXT),'"unstarted_at_version"')>0
+                THEN quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'unstarted_at_version') IS NOT NULL
+              ELSE false
+            END
+              OR CASE
+                WHEN strpos(CAST(e.data AS TEXT),'"quorate_no_state"')>0
+                  THEN quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'quorate_no_state') IS NOT NULL
+                ELSE false
+              END
+          )
+            THEN 0
+          ELSE 1
+        END
+        FROM executions e
+        WHERE e.id COLLATE "C"=w.id
+      )
+    ELSE 0
+  END AS gap
 FROM (
   SELECT d.list,d.id,j.value COLLATE "C" AS value,j.verdict
   FROM (
@@ -17602,7 +17636,7 @@ FROM (
           SELECT nullif(m.value,'')
           FROM json_each_text(d.source) WITH ORDINALITY m
           WHERE lower(m.key COLLATE "C")=lower(?2 COLLATE "C") AND m.value IS NOT NULL
-          ORDER BY m.ordinality DESC
+          ORDER BY m.key=?2 DESC,m.ordinality DESC
           LIMIT 1
         ) AS v OFFSET 0
       ) p
@@ -17624,7 +17658,31 @@ SELECT w.list AS list,w.id AS id,coalesce(max(w.verdict),0) AS verdict,
   count(
     DISTINCT (SELECT k.value FROM quorate_sorted_keys k WHERE k.execution_id=w.id AND k.name||''=?1 AND k.value||''=w.value)
   ) AS matching,
-  (SELECT count(*) FROM quorate_sorted_keys k WHERE k.execution_id=w.id AND k.name||''=?1) AS stored
+  (SELECT count(*) FROM quorate_sorted_keys k WHERE k.execution_id=w.id AND k.name||''=?1) AS stored,
+  CASE
+    WHEN ?1>='u' AND coalesce(max(w.verdict),0)=0
+      THEN (
+        SELECT CASE
+          WHEN (
+            CASE
+              WHEN strpos(CAST(e.data AS TEXT),'"unstarted_at_version"')>0
+                THEN quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'unstarted_at_version') IS NOT NULL
+              ELSE false
+            END
+              OR CASE
+                WHEN strpos(CAST(e.data AS TEXT),'"quorate_no_state"')>0
+                  THEN quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'quorate_no_state') IS NOT NULL
+                ELSE false
+              END
+          )
+            THEN 0
+          ELSE 1
+        END
+        FROM executions e
+        WHERE e.id COLLATE "C"=w.id
+      )
+    ELSE 0
+  END AS gap
 FROM (
   SELECT d.list,d.id,j.value COLLATE "C" AS value,j.verdict
   FROM (

@@ -503,7 +503,7 @@ FROM (
   SELECT name AS n,field,is_unique,
     (
       SELECT CASE
-        WHEN max(m.id) IS NULL THEN NULL
+        WHEN max((m.key=field)<<32|m.id) IS NULL THEN NULL
         WHEN typeof(m.atom)='real' THEN trim(json_extract(m.json,m.fullkey,'$.none'),'[,nul]')
         ELSE nullif(m.value||'','')
       END
@@ -527,7 +527,7 @@ WHEN old.id<>new.id
     WHERE definition_id=new.definition_id
       AND (
         SELECT CASE
-          WHEN max(m.id) IS NULL THEN NULL
+          WHEN max((m.key=field)<<32|m.id) IS NULL THEN NULL
           WHEN typeof(m.atom)='real' THEN trim(json_extract(m.json,m.fullkey,'$.none'),'[,nul]')
           ELSE nullif(m.value||'','')
         END
@@ -563,7 +563,7 @@ FROM (
   SELECT name AS n,field,is_unique,
     (
       SELECT CASE
-        WHEN max(m.id) IS NULL THEN NULL
+        WHEN max((m.key=field)<<32|m.id) IS NULL THEN NULL
         WHEN typeof(m.atom)='real' THEN trim(json_extract(m.json,m.fullkey,'$.none'),'[,nul]')
         ELSE nullif(m.value||'','')
       END
@@ -8573,7 +8573,7 @@ FROM (
           FROM (
             SELECT (
               SELECT CASE
-                WHEN max(m.id) IS NULL THEN NULL
+                WHEN max((m.key=?2)<<32|m.id) IS NULL THEN NULL
                 WHEN typeof(m.atom)='real' THEN trim(json_extract(m.json,m.fullkey,'$.none'),'[,nul]')
                 ELSE nullif(m.value||'','')
               END
@@ -14634,7 +14634,36 @@ SELECT w.list AS list,w.id AS id,coalesce(max(w.verdict),0) AS verdict,
   count(
     DISTINCT (SELECT k.value FROM quorate_keys k WHERE k.execution_id=w.id AND k.name||''=?1 AND k.value||''=w.value)
   ) AS matching,
-  (SELECT count(*) FROM quorate_keys k WHERE k.execution_id=w.id AND k.name||''=?1) AS stored
+  (SELECT count(*) FROM quorate_keys k WHERE k.execution_id=w.id AND k.name||''=?1) AS stored,
+  CASE
+    WHEN ?1>='u' AND coalesce(max(w.verdict),0)=0
+      THEN (
+        SELECT CASE
+          WHEN (
+            CASE
+              WHEN instr(CAST(e.data AS TEXT),'"unstarted_at_version"')>0
+                THEN CASE
+                  WHEN json_valid(CAST(e.data AS TEXT))
+                    THEN json_extract(CAST(e.data AS TEXT),'$."history"."unstarted_at_version"')
+                END IS NOT NULL
+              ELSE false
+            END
+              OR CASE
+                WHEN instr(CAST(e.data AS TEXT),'"quorate_no_state"')>0
+                  THEN CASE
+                    WHEN json_valid(CAST(e.data AS TEXT)) THEN json_extract(CAST(e.data AS TEXT),'$."history"."quorate_no_state"')
+                  END IS NOT NULL
+                ELSE false
+              END
+          )
+            THEN 0
+          ELSE 1
+        END
+        FROM executions e
+        WHERE e.id=w.id
+      )
+    ELSE 0
+  END AS gap
 FROM (
   SELECT d.list AS list,d.id AS id,j.key AS value,j.value AS verdict
   FROM (
@@ -14662,7 +14691,7 @@ FROM (
           FROM (
             SELECT (
               SELECT CASE
-                WHEN max(m.id) IS NULL THEN NULL
+                WHEN max((m.key=?2)<<32|m.id) IS NULL THEN NULL
                 WHEN typeof(m.atom)='real' THEN trim(json_extract(m.json,m.fullkey,'$.none'),'[,nul]')
                 ELSE nullif(m.value||'','')
               END
@@ -14692,7 +14721,36 @@ SELECT w.list AS list,w.id AS id,coalesce(max(w.verdict),0) AS verdict,
   count(
     DISTINCT (SELECT k.value FROM quorate_sorted_keys k WHERE k.execution_id=w.id AND k.name||''=?1 AND k.value||''=w.value)
   ) AS matching,
-  (SELECT count(*) FROM quorate_sorted_keys k WHERE k.execution_id=w.id AND k.name||''=?1) AS stored
+  (SELECT count(*) FROM quorate_sorted_keys k WHERE k.execution_id=w.id AND k.name||''=?1) AS stored,
+  CASE
+    WHEN ?1>='u' AND coalesce(max(w.verdict),0)=0
+      THEN (
+        SELECT CASE
+          WHEN (
+            CASE
+              WHEN instr(CAST(e.data AS TEXT),'"unstarted_at_version"')>0
+                THEN CASE
+                  WHEN json_valid(CAST(e.data AS TEXT))
+                    THEN json_extract(CAST(e.data AS TEXT),'$."history"."unstarted_at_version"')
+                END IS NOT NULL
+              ELSE false
+            END
+              OR CASE
+                WHEN instr(CAST(e.data AS TEXT),'"quorate_no_state"')>0
+                  THEN CASE
+                    WHEN json_valid(CAST(e.data AS TEXT)) THEN json_extract(CAST(e.data AS TEXT),'$."history"."quorate_no_state"')
+                  END IS NOT NULL
+                ELSE false
+              END
+          )
+            THEN 0
+          ELSE 1
+        END
+        FROM executions e
+        WHERE e.id=w.id
+      )
+    ELSE 0
+  END AS gap
 FROM (
   SELECT d.list AS list,d.id AS id,j.key AS value,j.value AS verdict
   FROM (

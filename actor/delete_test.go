@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"runtime"
 	"sync"
 	"testing"
 	"testing/synctest"
@@ -19,12 +18,6 @@ import (
 	"github.com/quorate/quorate/store/engine"
 	"github.com/quorate/quorate/store/sqlite"
 )
-
-func awaitPendingDeletes(s *Store, n int) {
-	for len(s.updates.room) < n {
-		runtime.Gosched()
-	}
-}
 
 // inFakeTime runs a test with a store on SQLite, whose requests the test can lose.
 func inFakeTime(t *testing.T, test func(t *testing.T, s *Store, w *wire.Wire, invoices *Records[invoice])) {

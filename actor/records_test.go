@@ -128,7 +128,7 @@ func TestRecordsOnEachEngine(t *testing.T) {
 		"recreation":                (*recordsCase).oldVersionsDoNotMatchANewRecord,
 		"repeated events":           (*recordsCase).repeatedEventsFailAlone,
 		"one-time token":            (*recordsCase).oneDeleteSucceeds,
-		"many deletes":              (*recordsCase).deletesShareRequests,
+		"many deletes":              (*recordsCase).eachDeleteHasItsOwnResult,
 		"maps and untyped contexts": (*recordsCase).mapsAndObjectsAreValues,
 	})
 }

@@ -99,6 +99,17 @@ func TestRemovalsShareRequests(t *testing.T) {
 	})
 }
 
+func TestDeletesShareRequests(t *testing.T) {
+	withDistantBank(t, 1000, func(b distantBank) {
+		records := await(b, b.accounts.List(b.Context(), store.ListQuery{Limit: 1000})).Items
+		b.wantCheap("1,000 deletes", 1000, 100, time.Second, func(i int) {
+			if err := b.accounts.Delete(b.Context(), records[i]); err != nil {
+				b.Error(err)
+			}
+		})
+	})
+}
+
 func TestEventsOfOneRecordShareRequests(t *testing.T) {
 	withDistantBank(t, 1, func(b distantBank) {
 		pay := func(event, amount int) error {

@@ -81,7 +81,7 @@ func ofKeys() []bound {
 		"SELECT quorate_sorted_fields", "SELECT quorate_sorted_keys", "SELECT quorate_keys_checked"),
 		is("INSERT quorate_migrations", few, 1, "its key").in("keys"),
 		is("SELECT pg_trigger", few, 0, "the declarations").in("keys").only(onPostgres),
-		is("update", 150, 5, "the keys of one record").in("keys"),
+		is("update", 150, 5, "the keys of one record").in("keys").only(onSQLite, onRqlite),
 		is("relist", 100, 5, "the keys of one record").in("keys"),
 		is("list and load", 600, 0, "a page of up to 100"),
 		is("list and load by key", 150, 0, "a page of 10"),

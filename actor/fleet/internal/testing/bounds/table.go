@@ -29,6 +29,7 @@ func commits() []bound {
 		byKey(0, "load", "load for event", "is processed", "look", "need", "deleted", "replies", "unreadable execution", "SELECT quorate_schema", "SELECT quorate_migrations"),
 		byKey(1, "create", "relist", "emit", "processed", "schedule", "cancel", "fire", "spawn", "trace", "trim", "label", "journal", "reply",
 			"stop", "sent", "defer", "mark event", "checkpoint", "ack outbox", "ack spawns", "delete timer", "child"),
+		[]bound{is("undeleted", few, 0, "its keys").only(onSQLite)}, // The other engines have receipts instead.
 		byKey(4, "free key"),
 		byKey(4, "take", "drop", "replay"), // with checkpoints
 		byKey(6, "send"),                   // with a key of Once

@@ -5,10 +5,13 @@ import (
 	"fmt"
 	"maps"
 	"math/rand/v2"
+	"strings"
 	"sync"
 	"sync/atomic"
 	"testing"
+	"time"
 
+	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/internal/base/nature"
 	"github.com/quorate/quorate/internal/sql/declared"
 	"github.com/quorate/quorate/internal/sql/keys"
@@ -110,6 +113,9 @@ func (c keysCase) writeAtRandom(random *rand.Rand, mayShare bool) {
 	case 1:
 		record, _ := c.rivals.Load(ctx, id).Await(ctx)
 		record.ID, record.Value = id, m
+		if random.IntN(4) == 0 {
+			record.ExpiresAt = time.Now().Add(-time.Second)
+		}
 		_, err = c.rivals.Save(ctx, record).Await(ctx)
 	case 2:
 		_, err = c.rival.Update(ctx, id, func(commit *store.Commit) error {
@@ -122,7 +128,7 @@ func (c keysCase) writeAtRandom(random *rand.Rand, mayShare bool) {
 		err = c.exec(`DELETE FROM executions WHERE id=?`, id)
 	case 5, 6:
 		const replace = ` ON CONFLICT(id) DO UPDATE SET data=excluded.data,version=executions.version+1`
-		err = c.exec(insertForeign+replace, id, c.definition, c.document(name, context.Raw()))
+		err = c.exec(insertForeign+replace, id, c.definition, c.document(name, strings.Replace(context.Raw(), "email", anyOf(random, "email", "Email", "EMAIL"), 1)))
 	case 7:
 		_, err = c.rival.Transact(ctx, func(tx *Tx) error {
 			return c.rivals.In(tx).Update(id, func(a *member, _ *store.Commit) error {
@@ -142,6 +148,7 @@ func (c keysCase) writeAtRandom(random *rand.Rand, mayShare bool) {
 
 func (c keysCase) wantKeysOfDocuments() {
 	c.Helper()
+	c.must(hidden.Of(c.rival.Sync()).Expiry().SweepWithoutRest(c.Context())) // An expired record keeps its keys until then.
 	want, got := make(map[[2]string]string), make(map[[2]string]string)
 	holders := make(map[string]string)
 	for record, err := range c.members.All(c.Context(), store.ListQuery{Limit: 1000}) {

@@ -226,4 +226,11 @@ func (c keysCase) noQuerySeesAnExpiredRecord() {
 			c.Errorf("counted %v, and listed %v and %v", counts, summaries, page)
 		}
 	}
+
+	// Another service replaces a document, which then has no expiry.
+	const replace = ` ON CONFLICT(id) DO UPDATE SET data=excluded.data,version=executions.version+1`
+	c.must(c.exec(insertForeign+replace, c.id("c"), c.definition, c.document("c", `{"Team":"red"}`)))
+	for _, q := range queries {
+		c.wantListed(q, "c", "live")
+	}
 }

@@ -142,7 +142,7 @@ func (l *listBuilder) addSortedKeyCondition(label listLabel) {
 // addUnexpired appends the condition that an execution has not expired, if the query needs that.
 func (l *listBuilder) addUnexpired(table string) {
 	if l.skipsExpired {
-		l.add(" AND "+facts.SQLIsUnexpired(l.indexedID(table), "?"), engine.Text(expiryLabel(l.databaseNow)))
+		l.add(" AND "+facts.SQLIsUnexpired(l.dialect, l.indexedID(table)), engine.Text(expiryLabel(l.databaseNow)), engine.Int(l.databaseNow/1e6+1))
 	}
 }
 

@@ -2,7 +2,6 @@ package record
 
 import (
 	"cmp"
-	"hash/fnv"
 	"maps"
 	"slices"
 	"strconv"
@@ -63,11 +62,13 @@ type Job struct {
 }
 
 // DigestOfStart tells apart the jobs that were sent to one id in the same millisecond. startID is the id of a job's start
-// event, which a retry keeps.
+// event, which a retry keeps. It is FNV-1a, written out because package fnv can cost each job two allocations.
 func DigestOfStart(startID string) uint32 {
-	digest := fnv.New32a()
-	_, _ = digest.Write([]byte(startID)) // It never fails.
-	return digest.Sum32()
+	digest := uint32(2166136261)
+	for i := range len(startID) {
+		digest = (digest ^ uint32(startID[i])) * 16777619
+	}
+	return digest
 }
 
 // LabelsAfter returns the labels that remain after some were set or removed, in that order.

@@ -6285,7 +6285,17 @@ FROM (
     AND (
       SELECT 1
       FROM quorate_labels t
-      WHERE t.execution_id=l.execution_id AND t.name||''='.expires' AND t.value||'' BETWEEN '0' AND ?
+      WHERE t.execution_id=l.execution_id
+        AND t.name||''='.expires'
+        AND CASE
+          WHEN t.value BETWEEN '0' AND ?
+            THEN (
+              SELECT CAST(substring(quorate_json(CAST(u.data AS TEXT),'expires_at') FROM '^[0-9]{1,18}') AS bigint)
+              FROM executions u
+              WHERE u.id COLLATE "C"=t.execution_id
+            )<=?
+          ELSE false
+        END
     ) IS NULL
   LIMIT ?
 ) q;
@@ -6314,7 +6324,17 @@ FROM (
     AND (
       SELECT 1
       FROM quorate_labels t
-      WHERE t.execution_id=l.execution_id AND t.name||''='.expires' AND t.value||'' BETWEEN '0' AND ?
+      WHERE t.execution_id=l.execution_id
+        AND t.name||''='.expires'
+        AND CASE
+          WHEN t.value BETWEEN '0' AND ?
+            THEN (
+              SELECT CAST(substring(quorate_json(CAST(u.data AS TEXT),'expires_at') FROM '^[0-9]{1,18}') AS bigint)
+              FROM executions u
+              WHERE u.id COLLATE "C"=t.execution_id
+            )<=?
+          ELSE false
+        END
     ) IS NULL
   LIMIT ?
 ) q;
@@ -12252,7 +12272,17 @@ FROM (
     AND (
       SELECT 1
       FROM quorate_labels t
-      WHERE t.execution_id=l.execution_id AND t.name||''='.expires' AND t.value||'' BETWEEN '0' AND ?
+      WHERE t.execution_id=l.execution_id
+        AND t.name||''='.expires'
+        AND CASE
+          WHEN t.value BETWEEN '0' AND ?
+            THEN (
+              SELECT CAST(substring(quorate_json(CAST(u.data AS TEXT),'expires_at') FROM '^[0-9]{1,18}') AS bigint)
+              FROM executions u
+              WHERE u.id COLLATE "C"=t.execution_id
+            )<=?
+          ELSE false
+        END
     ) IS NULL
   ORDER BY l.name,l.execution_id
   LIMIT ?
@@ -12997,7 +13027,17 @@ FROM (
     AND (
       SELECT 1
       FROM quorate_labels t
-      WHERE t.execution_id=l.execution_id AND t.name||''='.expires' AND t.value||'' BETWEEN '0' AND ?
+      WHERE t.execution_id=l.execution_id
+        AND t.name||''='.expires'
+        AND CASE
+          WHEN t.value BETWEEN '0' AND ?
+            THEN (
+              SELECT CAST(substring(quorate_json(CAST(u.data AS TEXT),'expires_at') FROM '^[0-9]{1,18}') AS bigint)
+              FROM executions u
+              WHERE u.id COLLATE "C"=t.execution_id
+            )<=?
+          ELSE false
+        END
     ) IS NULL
   ORDER BY l.name DESC,l.execution_id DESC
   LIMIT ?
@@ -13034,7 +13074,17 @@ FROM (
     AND (
       SELECT 1
       FROM quorate_labels t
-      WHERE t.execution_id=l.execution_id AND t.name||''='.expires' AND t.value||'' BETWEEN '0' AND ?
+      WHERE t.execution_id=l.execution_id
+        AND t.name||''='.expires'
+        AND CASE
+          WHEN t.value BETWEEN '0' AND ?
+            THEN (
+              SELECT CAST(substring(quorate_json(CAST(u.data AS TEXT),'expires_at') FROM '^[0-9]{1,18}') AS bigint)
+              FROM executions u
+              WHERE u.id COLLATE "C"=t.execution_id
+            )<=?
+          ELSE false
+        END
     ) IS NULL
   ORDER BY l.name DESC,l.execution_id DESC
   LIMIT ?
@@ -13220,7 +13270,19 @@ FROM (
 WHERE true
   AND e.definition_id=?
   AND (
-    SELECT 1 FROM quorate_labels t WHERE t.execution_id=l.execution_id AND t.name||''='.expires' AND t.value||'' BETWEEN '0' AND ?
+    SELECT 1
+    FROM quorate_labels t
+    WHERE t.execution_id=l.execution_id
+      AND t.name||''='.expires'
+      AND CASE
+        WHEN t.value BETWEEN '0' AND ?
+          THEN (
+            SELECT CAST(substring(quorate_json(CAST(u.data AS TEXT),'expires_at') FROM '^[0-9]{1,18}') AS bigint)
+            FROM executions u
+            WHERE u.id COLLATE "C"=t.execution_id
+          )<=?
+        ELSE false
+      END
   ) IS NULL
 ORDER BY l.value,l.execution_id
 LIMIT ?;
@@ -13246,7 +13308,19 @@ FROM (
 WHERE true
   AND e.definition_id=?
   AND (
-    SELECT 1 FROM quorate_labels t WHERE t.execution_id=l.execution_id AND t.name||''='.expires' AND t.value||'' BETWEEN '0' AND ?
+    SELECT 1
+    FROM quorate_labels t
+    WHERE t.execution_id=l.execution_id
+      AND t.name||''='.expires'
+      AND CASE
+        WHEN t.value BETWEEN '0' AND ?
+          THEN (
+            SELECT CAST(substring(quorate_json(CAST(u.data AS TEXT),'expires_at') FROM '^[0-9]{1,18}') AS bigint)
+            FROM executions u
+            WHERE u.id COLLATE "C"=t.execution_id
+          )<=?
+        ELSE false
+      END
   ) IS NULL
 ORDER BY l.value DESC,l.execution_id DESC
 LIMIT ?;
@@ -13272,7 +13346,19 @@ FROM (
 WHERE true
   AND e.definition_id=?
   AND (
-    SELECT 1 FROM quorate_labels t WHERE t.execution_id=l.execution_id AND t.name||''='.expires' AND t.value||'' BETWEEN '0' AND ?
+    SELECT 1
+    FROM quorate_labels t
+    WHERE t.execution_id=l.execution_id
+      AND t.name||''='.expires'
+      AND CASE
+        WHEN t.value BETWEEN '0' AND ?
+          THEN (
+            SELECT CAST(substring(quorate_json(CAST(u.data AS TEXT),'expires_at') FROM '^[0-9]{1,18}') AS bigint)
+            FROM executions u
+            WHERE u.id COLLATE "C"=t.execution_id
+          )<=?
+        ELSE false
+      END
   ) IS NULL
 ORDER BY l.value DESC,l.execution_id DESC
 LIMIT ?;
@@ -13298,7 +13384,19 @@ FROM (
 WHERE true
   AND e.definition_id=?
   AND (
-    SELECT 1 FROM quorate_labels t WHERE t.execution_id=l.execution_id AND t.name||''='.expires' AND t.value||'' BETWEEN '0' AND ?
+    SELECT 1
+    FROM quorate_labels t
+    WHERE t.execution_id=l.execution_id
+      AND t.name||''='.expires'
+      AND CASE
+        WHEN t.value BETWEEN '0' AND ?
+          THEN (
+            SELECT CAST(substring(quorate_json(CAST(u.data AS TEXT),'expires_at') FROM '^[0-9]{1,18}') AS bigint)
+            FROM executions u
+            WHERE u.id COLLATE "C"=t.execution_id
+          )<=?
+        ELSE false
+      END
   ) IS NULL
 ORDER BY l.value,l.execution_id
 LIMIT ?;
@@ -13324,7 +13422,19 @@ FROM (
 WHERE true
   AND e.definition_id=?
   AND (
-    SELECT 1 FROM quorate_labels t WHERE t.execution_id=l.execution_id AND t.name||''='.expires' AND t.value||'' BETWEEN '0' AND ?
+    SELECT 1
+    FROM quorate_labels t
+    WHERE t.execution_id=l.execution_id
+      AND t.name||''='.expires'
+      AND CASE
+        WHEN t.value BETWEEN '0' AND ?
+          THEN (
+            SELECT CAST(substring(quorate_json(CAST(u.data AS TEXT),'expires_at') FROM '^[0-9]{1,18}') AS bigint)
+            FROM executions u
+            WHERE u.id COLLATE "C"=t.execution_id
+          )<=?
+        ELSE false
+      END
   ) IS NULL
 ORDER BY l.value,l.execution_id
 LIMIT ?;

@@ -4165,7 +4165,17 @@ FROM (
     AND (
       SELECT 1
       FROM quorate_labels t
-      WHERE t.execution_id=l.execution_id AND t.name||''='.expires' AND t.value||'' BETWEEN '0' AND ?
+      WHERE t.execution_id=l.execution_id
+        AND t.name||''='.expires'
+        AND CASE
+          WHEN t.value BETWEEN '0' AND ?
+            THEN (
+              SELECT CASE WHEN json_valid(CAST(u.data AS TEXT)) THEN json_extract(CAST(u.data AS TEXT),'$."expires_at"') END
+              FROM executions u
+              WHERE u.id=t.execution_id
+            )<=?
+          ELSE false
+        END
     ) IS NULL
   LIMIT ?
 ) q;
@@ -4190,7 +4200,17 @@ FROM (
     AND (
       SELECT 1
       FROM quorate_labels t
-      WHERE t.execution_id=l.execution_id AND t.name||''='.expires' AND t.value||'' BETWEEN '0' AND ?
+      WHERE t.execution_id=l.execution_id
+        AND t.name||''='.expires'
+        AND CASE
+          WHEN t.value BETWEEN '0' AND ?
+            THEN (
+              SELECT CASE WHEN json_valid(CAST(u.data AS TEXT)) THEN json_extract(CAST(u.data AS TEXT),'$."expires_at"') END
+              FROM executions u
+              WHERE u.id=t.execution_id
+            )<=?
+          ELSE false
+        END
     ) IS NULL
   LIMIT ?
 ) q;
@@ -10176,7 +10196,17 @@ FROM (
     AND (
       SELECT 1
       FROM quorate_labels t
-      WHERE t.execution_id=l.execution_id AND t.name||''='.expires' AND t.value||'' BETWEEN '0' AND ?
+      WHERE t.execution_id=l.execution_id
+        AND t.name||''='.expires'
+        AND CASE
+          WHEN t.value BETWEEN '0' AND ?
+            THEN (
+              SELECT CASE WHEN json_valid(CAST(u.data AS TEXT)) THEN json_extract(CAST(u.data AS TEXT),'$."expires_at"') END
+              FROM executions u
+              WHERE u.id=t.execution_id
+            )<=?
+          ELSE false
+        END
     ) IS NULL
   ORDER BY l.execution_id
   LIMIT ?
@@ -10907,7 +10937,17 @@ FROM (
       AND (
         SELECT 1
         FROM quorate_labels t
-        WHERE t.execution_id=l.execution_id AND t.name||''='.expires' AND t.value||'' BETWEEN '0' AND ?
+        WHERE t.execution_id=l.execution_id
+          AND t.name||''='.expires'
+          AND CASE
+            WHEN t.value BETWEEN '0' AND ?
+              THEN (
+                SELECT CASE WHEN json_valid(CAST(u.data AS TEXT)) THEN json_extract(CAST(u.data AS TEXT),'$."expires_at"') END
+                FROM executions u
+                WHERE u.id=t.execution_id
+              )<=?
+            ELSE false
+          END
       ) IS NULL
     ORDER BY l.execution_id DESC
     LIMIT ?
@@ -10942,7 +10982,17 @@ FROM (
       AND (
         SELECT 1
         FROM quorate_labels t
-        WHERE t.execution_id=l.execution_id AND t.name||''='.expires' AND t.value||'' BETWEEN '0' AND ?
+        WHERE t.execution_id=l.execution_id
+          AND t.name||''='.expires'
+          AND CASE
+            WHEN t.value BETWEEN '0' AND ?
+              THEN (
+                SELECT CASE WHEN json_valid(CAST(u.data AS TEXT)) THEN json_extract(CAST(u.data AS TEXT),'$."expires_at"') END
+                FROM executions u
+                WHERE u.id=t.execution_id
+              )<=?
+            ELSE false
+          END
       ) IS NULL
     ORDER BY l.execution_id DESC
     LIMIT ?
@@ -11128,7 +11178,17 @@ FROM (
     AND (
       SELECT 1
       FROM quorate_labels t
-      WHERE t.execution_id=l.execution_id AND t.name||''='.expires' AND t.value||'' BETWEEN '0' AND ?
+      WHERE t.execution_id=l.execution_id
+        AND t.name||''='.expires'
+        AND CASE
+          WHEN t.value BETWEEN '0' AND ?
+            THEN (
+              SELECT CASE WHEN json_valid(CAST(u.data AS TEXT)) THEN json_extract(CAST(u.data AS TEXT),'$."expires_at"') END
+              FROM executions u
+              WHERE u.id=t.execution_id
+            )<=?
+          ELSE false
+        END
     ) IS NULL
   ORDER BY l.execution_id DESC
   LIMIT ?
@@ -11153,7 +11213,17 @@ FROM (
     AND (
       SELECT 1
       FROM quorate_labels t
-      WHERE t.execution_id=l.execution_id AND t.name||''='.expires' AND t.value||'' BETWEEN '0' AND ?
+      WHERE t.execution_id=l.execution_id
+        AND t.name||''='.expires'
+        AND CASE
+          WHEN t.value BETWEEN '0' AND ?
+            THEN (
+              SELECT CASE WHEN json_valid(CAST(u.data AS TEXT)) THEN json_extract(CAST(u.data AS TEXT),'$."expires_at"') END
+              FROM executions u
+              WHERE u.id=t.execution_id
+            )<=?
+          ELSE false
+        END
     ) IS NULL
   ORDER BY l.execution_id DESC
   LIMIT ?
@@ -11262,7 +11332,17 @@ FROM (
     AND (
       SELECT 1
       FROM quorate_labels t
-      WHERE t.execution_id=l.execution_id AND t.name||''='.expires' AND t.value||'' BETWEEN '0' AND ?
+      WHERE t.execution_id=l.execution_id
+        AND t.name||''='.expires'
+        AND CASE
+          WHEN t.value BETWEEN '0' AND ?
+            THEN (
+              SELECT CASE WHEN json_valid(CAST(u.data AS TEXT)) THEN json_extract(CAST(u.data AS TEXT),'$."expires_at"') END
+              FROM executions u
+              WHERE u.id=t.execution_id
+            )<=?
+          ELSE false
+        END
     ) IS NULL
   ORDER BY l.value,l.execution_id
   LIMIT ?
@@ -11296,7 +11376,17 @@ FROM (
     AND (
       SELECT 1
       FROM quorate_labels t
-      WHERE t.execution_id=l.execution_id AND t.name||''='.expires' AND t.value||'' BETWEEN '0' AND ?
+      WHERE t.execution_id=l.execution_id
+        AND t.name||''='.expires'
+        AND CASE
+          WHEN t.value BETWEEN '0' AND ?
+            THEN (
+              SELECT CASE WHEN json_valid(CAST(u.data AS TEXT)) THEN json_extract(CAST(u.data AS TEXT),'$."expires_at"') END
+              FROM executions u
+              WHERE u.id=t.execution_id
+            )<=?
+          ELSE false
+        END
     ) IS NULL
   ORDER BY l.value DESC,l.execution_id DESC
   LIMIT ?
@@ -11330,7 +11420,17 @@ FROM (
     AND (
       SELECT 1
       FROM quorate_labels t
-      WHERE t.execution_id=l.execution_id AND t.name||''='.expires' AND t.value||'' BETWEEN '0' AND ?
+      WHERE t.execution_id=l.execution_id
+        AND t.name||''='.expires'
+        AND CASE
+          WHEN t.value BETWEEN '0' AND ?
+            THEN (
+              SELECT CASE WHEN json_valid(CAST(u.data AS TEXT)) THEN json_extract(CAST(u.data AS TEXT),'$."expires_at"') END
+              FROM executions u
+              WHERE u.id=t.execution_id
+            )<=?
+          ELSE false
+        END
     ) IS NULL
   ORDER BY l.value DESC,l.execution_id DESC
   LIMIT ?
@@ -11364,7 +11464,17 @@ FROM (
     AND (
       SELECT 1
       FROM quorate_labels t
-      WHERE t.execution_id=l.execution_id AND t.name||''='.expires' AND t.value||'' BETWEEN '0' AND ?
+      WHERE t.execution_id=l.execution_id
+        AND t.name||''='.expires'
+        AND CASE
+          WHEN t.value BETWEEN '0' AND ?
+            THEN (
+              SELECT CASE WHEN json_valid(CAST(u.data AS TEXT)) THEN json_extract(CAST(u.data AS TEXT),'$."expires_at"') END
+              FROM executions u
+              WHERE u.id=t.execution_id
+            )<=?
+          ELSE false
+        END
     ) IS NULL
   ORDER BY l.value,l.execution_id
   LIMIT ?
@@ -11387,7 +11497,19 @@ WHERE e.id=l.execution_id
   AND e.definition_id=?
   AND l.execution_id<x''
   AND (
-    SELECT 1 FROM quorate_labels t WHERE t.execution_id=l.execution_id AND t.name||''='.expires' AND t.value||'' BETWEEN '0' AND ?
+    SELECT 1
+    FROM quorate_labels t
+    WHERE t.execution_id=l.execution_id
+      AND t.name||''='.expires'
+      AND CASE
+        WHEN t.value BETWEEN '0' AND ?
+          THEN (
+            SELECT CASE WHEN json_valid(CAST(u.data AS TEXT)) THEN json_extract(CAST(u.data AS TEXT),'$."expires_at"') END
+            FROM executions u
+            WHERE u.id=t.execution_id
+          )<=?
+        ELSE false
+      END
   ) IS NULL
 ORDER BY l.value,l.execution_id
 LIMIT ?;
@@ -11409,7 +11531,19 @@ WHERE e.id=l.execution_id
   AND e.definition_id=?
   AND l.execution_id<x''
   AND (
-    SELECT 1 FROM quorate_labels t WHERE t.execution_id=l.execution_id AND t.name||''='.expires' AND t.value||'' BETWEEN '0' AND ?
+    SELECT 1
+    FROM quorate_labels t
+    WHERE t.execution_id=l.execution_id
+      AND t.name||''='.expires'
+      AND CASE
+        WHEN t.value BETWEEN '0' AND ?
+          THEN (
+            SELECT CASE WHEN json_valid(CAST(u.data AS TEXT)) THEN json_extract(CAST(u.data AS TEXT),'$."expires_at"') END
+            FROM executions u
+            WHERE u.id=t.execution_id
+          )<=?
+        ELSE false
+      END
   ) IS NULL
 ORDER BY l.value DESC,l.execution_id DESC
 LIMIT ?;
@@ -11431,7 +11565,19 @@ WHERE e.id=l.execution_id
   AND e.definition_id=?
   AND l.execution_id<x''
   AND (
-    SELECT 1 FROM quorate_labels t WHERE t.execution_id=l.execution_id AND t.name||''='.expires' AND t.value||'' BETWEEN '0' AND ?
+    SELECT 1
+    FROM quorate_labels t
+    WHERE t.execution_id=l.execution_id
+      AND t.name||''='.expires'
+      AND CASE
+        WHEN t.value BETWEEN '0' AND ?
+          THEN (
+            SELECT CASE WHEN json_valid(CAST(u.data AS TEXT)) THEN json_extract(CAST(u.data AS TEXT),'$."expires_at"') END
+            FROM executions u
+            WHERE u.id=t.execution_id
+          )<=?
+        ELSE false
+      END
   ) IS NULL
 ORDER BY l.value DESC,l.execution_id DESC
 LIMIT ?;
@@ -11453,7 +11599,19 @@ WHERE e.id=l.execution_id
   AND e.definition_id=?
   AND l.execution_id<x''
   AND (
-    SELECT 1 FROM quorate_labels t WHERE t.execution_id=l.execution_id AND t.name||''='.expires' AND t.value||'' BETWEEN '0' AND ?
+    SELECT 1
+    FROM quorate_labels t
+    WHERE t.execution_id=l.execution_id
+      AND t.name||''='.expires'
+      AND CASE
+        WHEN t.value BETWEEN '0' AND ?
+          THEN (
+            SELECT CASE WHEN json_valid(CAST(u.data AS TEXT)) THEN json_extract(CAST(u.data AS TEXT),'$."expires_at"') END
+            FROM executions u
+            WHERE u.id=t.execution_id
+          )<=?
+        ELSE false
+      END
   ) IS NULL
 ORDER BY l.value,l.execution_id
 LIMIT ?;
@@ -11475,7 +11633,19 @@ WHERE e.id=l.execution_id
   AND e.definition_id=?
   AND l.execution_id<x''
   AND (
-    SELECT 1 FROM quorate_labels t WHERE t.execution_id=l.execution_id AND t.name||''='.expires' AND t.value||'' BETWEEN '0' AND ?
+    SELECT 1
+    FROM quorate_labels t
+    WHERE t.execution_id=l.execution_id
+      AND t.name||''='.expires'
+      AND CASE
+        WHEN t.value BETWEEN '0' AND ?
+          THEN (
+            SELECT CASE WHEN json_valid(CAST(u.data AS TEXT)) THEN json_extract(CAST(u.data AS TEXT),'$."expires_at"') END
+            FROM executions u
+            WHERE u.id=t.execution_id
+          )<=?
+        ELSE false
+      END
   ) IS NULL
 ORDER BY l.value,l.execution_id
 LIMIT ?;

@@ -87,7 +87,7 @@ func (h *history) record(call func() (access, error)) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	if err != nil {
-		h.problems = append(h.problems, err)
+		h.problems = append(h.problems, fmt.Errorf("%+v: %w", a, err))
 		return
 	}
 	h.calls = append(h.calls, porcupine.Operation{Input: a, Call: began, Return: ended})
@@ -174,7 +174,8 @@ func (h *history) remove(records *Records[invoice], i int) (a access, _ error) {
 func (h *history) create(records *Records[invoice], i int) (a access, _ error) {
 	a.reads[i], a.writes[i] = absent, h.newNumber()
 	_, err := records.Save(h.ctx, Record[invoice]{ID: h.ids[i], Value: invoice{Number: a.writes[i]}}).Await(h.ctx)
-	if errors.Is(err, store.ErrConflict) {
+	// A creation is not applied if the deletion of the expired cell fails.
+	if errors.Is(err, store.ErrConflict) || errors.Is(err, engine.ErrNotApplied) {
 		return access{}, nil
 	}
 	a.mayBeLost = err != nil

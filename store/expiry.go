@@ -162,7 +162,9 @@ func (a *applier) reportBlocked(w *Write, err error) {
 	if w.encoded.Uncertain {
 		a.reportUnknown(w, UnknownError{}, err)
 	} else {
-		a.report(int(w.index), &engine.Error{Op: "commit", Outcome: engine.NotApplied, Err: failure.Why(err)})
+		// The text of err may state an outcome, which is that of the deletion.
+		reason := fmt.Errorf("not applied, because the deletion of an expired execution failed: %w", err)
+		a.report(int(w.index), &engine.Error{Op: "commit", Outcome: engine.NotApplied, Err: failure.Why(reason)})
 	}
 }
 

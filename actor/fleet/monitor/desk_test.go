@@ -188,10 +188,13 @@ func defineAccount(f *fleet.Fleet, name string) {
 }
 
 var (
-	parkedJob    = subject{jobWith(), starting("no route", "parked")}
-	doneJob      = subject{jobWith(fleet.WithHistory(5)), starting("", "done")}
-	failedJob    = subject{jobWith(fleet.WithoutParking(), fleet.WithHistory(5)), starting("bounced", "failed")}
-	earlierJob   = failedJob.then(starting("", "done"))
+	parkedJob  = subject{jobWith(), starting("no route", "parked")}
+	doneJob    = subject{jobWith(fleet.WithHistory(5)), starting("", "done")}
+	failedJob  = subject{jobWith(fleet.WithoutParking(), fleet.WithHistory(5)), starting("bounced", "failed")}
+	earlierJob = failedJob.then(func(d *desk, name string) {
+		time.Sleep(time.Second) // In fake time, both jobs could be sent in the same instant, and neither would be newer.
+		d.start(name, "", "done")
+	})
 	scheduledJob = subject{jobWith(), func(d *desk, name string) { d.start(name, "", "scheduled", fleet.At(time.Now().Add(time.Hour))) }}
 	cancelledJob = parkedJob.then(func(d *desk, name string) {
 		_, err := d.worker.CancelJobs(d.t.Context(), fleet.JobQuery{Definition: name})

@@ -174,7 +174,7 @@ func TestRunKeepsItsScopeWhenItStartsOver(t *testing.T) {
 			if round == 0 {
 				return none{}, r.ContinueAsNew(1)
 			}
-			if !isMended.Load() {
+			if !isMended.Load() { //quoratevet:ignore it stands for a deploy that fixes the run
 				return none{}, errors.New("down")
 			}
 			return flow.Do(r, "mail", func(ctx context.Context, _ string) (none, error) { return none{}, mail.enqueue(ctx, fleet.Once("7")) })

@@ -12,6 +12,7 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -202,10 +203,13 @@ func (c queriesCase) play(seed int) {
 	writers.Wait()
 
 	// Other writes race with each request of the declarations.
+	// The store's own requests, such as the sweep's, also call the hook, so each call has its own generator.
+	var requests atomic.Uint64
 	race := func(_ []engine.Statement, send wire.Request) ([]engine.Result, error) {
+		random := rand.New(rand.NewPCG(uint64(seed), requests.Add(1)))
 		var racing sync.WaitGroup
 		defer racing.Wait()
-		racing.Go(func() { c.write(r, r.IntN(issueCount)) })
+		racing.Go(func() { c.write(random, random.IntN(issueCount)) })
 		return send()
 	}
 	const keysPerSeed = 6

@@ -117,6 +117,11 @@
 //   - 'localtime' and 'utc' depend on each node's time zone, so the client logs a warning. Give all nodes the same zone.
 //   - last_insert_rowid() and changes() start at 0 on a node that has restarted. Use them only in the same commit as the
 //     write that they refer to.
+//   - To read bytes from an expression or an untyped column, select hex(x). rqlite sends such bytes as text, and corrupts
+//     those that are not UTF-8, so the query fails. A BLOB column is read correctly, but hex(x) is much faster for large values.
+//   - Before rqlite 9.4.2, a statement with RETURNING must be the only one in [Engine.Exec], because the server does not roll
+//     back if it fails. For the same reason, its failure is reported as an unknown outcome, even if it only violated a
+//     constraint. rqlite 8 cannot return a blob: the write is then applied, and its error matches [engine.ErrApplied].
 //   - rqlite returns the rows of RETURNING only if its own parser understands the statement. For example, it does not
 //     understand names in square brackets. rqlite 8 also rejects backticks, and needs double quotes around names such
 //     as key and plan. Such a write is applied, and its error matches [engine.ErrApplied].

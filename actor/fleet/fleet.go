@@ -301,6 +301,8 @@ func (f *Fleet) prepare(ctx context.Context, definition, id, kind string, data a
 //     is retried for up to 2 minutes while the process holds its lease. Only after that does the handler run
 //     again.
 //   - A handler's context is cancelled within about 2 s of a [Fleet.Terminate] from any process.
+//   - A prefetched job can still start just after another process has terminated or suspended it. So can a job that was
+//     enqueued only a moment earlier.
 //   - A handler that is still running a second after its timeout no longer counts towards [WithConcurrency].
 //   - Two handlers of one execution can overlap in three cases: a handler ignores its cancelled context, a
 //     process stalls for longer than its lease, or an event is discarded while a process other than the

@@ -32,7 +32,8 @@ import (
 // has been idle for a whole round goes first once, behind other groups that are still waiting for their first turn.
 //
 // When a limit is reached, processes share its permits evenly. If the permits do not divide evenly, as with one permit
-// for three processes, the leftover permits move to the next process every 2 s as handlers return.
+// for three processes, the leftover permits move to the next process every 2 s as handlers return. Even an urgent job
+// then waits until its process gets a permit, which can take over 20 s with ten processes.
 //
 // Work with several limits normally holds no permit while it waits. If other jobs keep one of those limits busy, it
 // can therefore get less than its share. So that it does not starve, it occasionally keeps a Running permit idle for up

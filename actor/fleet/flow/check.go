@@ -82,6 +82,31 @@ type Finding struct {
 // warning is logged. To avoid that, guard the new step with [Run.Changed], or let the Undo use a key from
 // [Run.NextKey].
 //
+// # Work of early releases
+//
+// The following code ran on release 0.3, but now parks its runs or jobs. Fix the code, and then retry them.
+//
+//   - A step's result type has lost one field and gained another of the same type. Tag the new field with quorate:"new".
+//   - A step's result type declares none of the stored fields. Declare one of them.
+//   - An input or a child's result has none of its type's fields, but has a value that fits a required field: see
+//     [fleet.Job]. Tag that field with omitzero.
+//   - A setting disables a step that runs have executed, without a new build. Read the setting in a step. For unfinished
+//     runs, deploy any new build.
+//   - A step has moved between two steps or children with the same name. Move it back, or use [Run.Changed].
+//   - Children with the same name get randomly chosen inputs. Choose the inputs in a step.
+//   - Children with the same name are started in map order. Sort the keys, or put them into the names.
+//
+// The two fixes for children help only new runs. Terminate and replace a run that is already parked, because it would park
+// again or start its children twice.
+//
+// Adding a field to an input or message type can park a run, if release 0.4 last read a value with an undeclared field that
+// would fit the new one. To avoid that, tag the new field with quorate:"new". If you add a step above [Run.Changed], guard it
+// with its own call of Changed. Otherwise runs that passed the call on 0.4 or 0.5 may wait, and Check lists them.
+//
+// Let unfinished runs end on release 0.5 if their workflow uses [Run.Finally] and does not always await a [Call], or loops
+// over [Answer] and a step. Otherwise a call can take effect after the cleanup, or be rejected as too_late. A version
+// protects only new runs.
+//
 // # Renamed fields
 //
 // A run waits or is parked if a field of its input, of a message, of a result or of an error may have been renamed: see

@@ -104,6 +104,7 @@
 // Turns, not steps or runs, are the unit counted by concurrency limits, rate limits, timelines and the
 // [fleet.Observer].
 //
-// After a wait, the whole journal is read and replayed. To avoid that cost, long runs stay in memory while there is
-// room.
+// After a wait, the whole journal is read and replayed. To avoid that cost, a process keeps waiting runs in about 64 MiB
+// of memory, and evicts the one that has waited longest first. Runs with fewer than 64 journal entries are kept for 5 s,
+// and runs with fewer than 16 are not kept.
 package flow

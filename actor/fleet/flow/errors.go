@@ -30,7 +30,8 @@ var (
 // original error had.
 //
 // errors.Is and errors.As also work on the error that a parent or a caller gets. The journal stores an error's
-// exported fields, so tag secrets with `json:"-"`.
+// exported fields, so tag secrets with `json:"-"`. It keeps up to 32 wrapped errors of 256 bytes each for errors.Is,
+// and up to 16 error types totalling 16 KiB for errors.As.
 type StepError struct {
 	// Step is the step's name in the journal.
 	Step string

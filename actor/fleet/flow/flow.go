@@ -95,6 +95,9 @@ func Define[In, Out any](f *fleet.Fleet, name string, run func(r *Run, in In) (O
 // WithJournalLimit limits the size of a run's journal. steps is the number of steps, waits and children, 10,000 by
 // default. bytes is the total size of their values and errors, 16 MiB by default. 0 means the default. A run that
 // reaches either limit is parked before its next step. Pass the option to [Define] or [fleet.Open].
+//
+// A run accepts 1,000 more messages than its limit on steps, and they count towards its bytes too. Further messages are
+// parked, unless the run is waiting for them.
 func WithJournalLimit(steps, bytes int) fleet.Option {
 	return turn.Option[fleet.Option](func(s *turn.Settings) { s.MaxSteps, s.MaxBytes, s.Unchecked = steps, bytes, true })
 }

@@ -15,6 +15,17 @@
 // rule's position, state, versions and dead letters. A transaction changes runs, documents and the
 // log atomically, and reads have the same guarantees as in package workspace. examples/rules is a
 // complete rule engine.
+//
+// What release 0.1 has stored for rules is in such documents. So is what later releases stored with methods such as
+// SaveState and SaveProgress:
+//
+//	kind               name                  JSON
+//	rules:state:RULE   the scope key         the state
+//	rules:progress     the rule              cursor, generation, definition, deadlines, silent_through,
+//	                                         and position in the order of creation
+//	rules:schedule     the schedule          ticked_at in Unix microseconds, and position
+//	rules:dead-letter  sorts oldest first    rule, seq, error
+//	rules:rule         the rule              version, status, rule, provenance
 package rules
 
 import (

@@ -64,7 +64,7 @@ func (s *Store) Close(ctx context.Context) error {
 	wg.Wait()
 	s.updates.finishClose(ctx)
 	<-s.mailboxDone
-	s.updates.sweeper.doShare(ctx)
+	s.updates.sweeper.finishFirstRuns(ctx)
 	s.isClosed.Store(true)
 	err := closeError(ctx, unsent, errs...)
 	s.commits.failures.flush(err)

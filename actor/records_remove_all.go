@@ -41,16 +41,17 @@ func (rs *recordSet) removeAll(ctx context.Context, q store.ListQuery) (int, err
 	}
 	for {
 		page, err := rs.s.List(ctx, r.query).Await(ctx)
-		if err == nil {
-			err = r.removePage(ctx, page.Items)
-		}
-		switch {
-		case errors.Is(err, errRelist): // The same cursor now gives what is left of the page.
-		case err != nil || page.Next == "":
+		if err != nil {
 			return r.removed, err
-		default:
-			r.query.Cursor, r.query.Limit = page.Next, removalPage
 		}
+		err = r.removePage(ctx, page.Items)
+		if errors.Is(err, errRelist) {
+			continue // The same cursor now gives what is left of the page.
+		}
+		if err != nil || page.Next == "" {
+			return r.removed, err
+		}
+		r.query.Cursor, r.query.Limit = page.Next, removalPage
 	}
 }
 
@@ -64,14 +65,19 @@ func (rs *recordSet) newRemoval(q store.ListQuery) (*removal, error) {
 		return nil, err
 	}
 	r := &removal{set: rs, query: q, selections: selections}
-	hasFilter := q.IDPrefix != "" || q.Status != nil || r.needsDatabase() || slices.ContainsFunc(selections, (*keys.Selection).IsNarrowed)
 	switch {
 	case q.Limit != 0 || q.Cursor != "":
 		return nil, &store.InvalidError{Field: "query", Reason: "has a Limit or a Cursor, but RemoveAll removes all records that match; clear them, or remove the records of a page one by one"}
-	case !hasFilter:
+	case !r.hasFilter():
 		return nil, &store.InvalidError{Field: "query", Reason: "has no filter, and would remove all records"}
 	}
 	return r, nil
+}
+
+// hasFilter reports whether the query can leave out any record.
+func (r *removal) hasFilter() bool {
+	isNarrowedKey := func(s *keys.Selection) bool { return s != nil && s.IsNarrowed() }
+	return r.query.IDPrefix != "" || r.query.Status != nil || slices.ContainsFunc(r.selections, isNarrowedKey) || r.needsDatabase()
 }
 
 // needsDatabase reports whether the query has a filter that stillMatches cannot judge.
@@ -81,37 +87,38 @@ func (r *removal) needsDatabase() bool {
 	return hasLabel || q.RootsOnly || hasTimeFilter(q)
 }
 
-// removePage waits for all its removals, and prefers any other error to errRelist.
+// removePage removes the listed records concurrently, and waits for all of them. It returns the first failure, or else
+// errRelist if a record has to be listed again.
 func (r *removal) removePage(ctx context.Context, items []store.Summary) error {
 	removals := make([]*DoneFuture, len(items))
-	isRemoved := make([]bool, len(items)) // by the latest run of each function
-	isStale := make([]bool, len(items))
+	verdicts := make([]error, len(items)) // what removeIfSelected has last returned for each item
 	for i, item := range items {
-		remove := func(tx *Tx) (err error) {
-			err = r.removeIfSelected(tx, item)
-			isRemoved[i], isStale[i] = err == nil, errors.Is(err, errRelist)
-			if isStale[i] || errors.Is(err, store.ErrNotFound) {
+		remove := func(tx *Tx) error {
+			verdicts[i] = r.removeIfSelected(tx, item)
+			if errors.Is(verdicts[i], errRelist) || errors.Is(verdicts[i], store.ErrNotFound) {
 				return store.ErrSkip // An error would reach the store's log and its failure callback.
 			}
-			return err
+			return verdicts[i]
 		}
 		removals[i] = withoutResult(r.set.s.submitUpdate(ctx, "remove", remove, []string{item.ID}, nil))
 	}
 	var failure, relist error
 	for i, removal := range removals {
-		switch _, err := removal.Await(ctx); {
+		_, err := removal.Await(ctx)
+		switch {
 		case err != nil:
 			failure = cmp.Or(failure, err)
-		case isRemoved[i]:
+		case verdicts[i] == nil:
 			r.removed++
-		case isStale[i]:
+		case errors.Is(verdicts[i], errRelist):
 			relist = errRelist
 		}
 	}
 	return cmp.Or(failure, relist)
 }
 
-// removeIfSelected returns [store.ErrNotFound] if the record is gone, or no longer matches.
+// removeIfSelected removes a listed record if the query still selects it. It returns [store.ErrNotFound] if the record is
+// gone or no longer matches, and errRelist if only the database can tell.
 func (r *removal) removeIfSelected(tx *Tx, listed store.Summary) error {
 	e, err := r.set.loadIn(tx, listed.ID)
 	switch {

@@ -83,7 +83,8 @@ func (sw *sweeper) keepTrimming(ctx context.Context) {
 
 func (sw *sweeper) trim(ctx context.Context) error { return changes.Trim(ctx, sw.st) }
 
-// repeat runs a task within a minute, and then at an interval. It sets hasRun once a run has ended by itself.
+// repeat runs a task at an interval until ctx ends. The first run starts within a minute, or as soon as hurry is called.
+// It sets hasRun after a run that the end of ctx has not interrupted.
 func (sw *sweeper) repeat(ctx context.Context, interval time.Duration, hasRun *atomic.Bool, warning string, task func(context.Context) error) {
 	select {
 	case <-sw.hurried:
@@ -143,9 +144,9 @@ func (sw *sweeper) close() {
 	sw.loops.Wait()
 }
 
-// doShare makes up for a hurried sweep or trim that close has interrupted. Otherwise nothing would ever be deleted if all
-// processes are short-lived.
-func (sw *sweeper) doShare(ctx context.Context) {
+// finishFirstRuns sweeps and trims for up to maxShare, if close has interrupted the first sweep or trim. Otherwise nothing
+// would ever be deleted if all processes are short-lived. It does nothing unless hurry has been called.
+func (sw *sweeper) finishFirstRuns(ctx context.Context) {
 	select {
 	case <-sw.hurried:
 	default:
@@ -153,12 +154,15 @@ func (sw *sweeper) doShare(ctx context.Context) {
 	}
 	ctx, cancel := context.WithTimeout(ctx, maxShare)
 	defer cancel()
-	var share sync.WaitGroup
-	if !sw.hasSwept.Swap(true) {
-		share.Go(func() { sw.warnOnce(ctx, sweepFailed)(hidden.Of(sw.st).Expiry().SweepWithoutRest(ctx)) })
+	var runs sync.WaitGroup
+	runUnlessDone := func(hasRun *atomic.Bool, warning string, task func(context.Context) error) {
+		if wasDone := hasRun.Swap(true); wasDone {
+			return
+		}
+		report := sw.warnOnce(ctx, warning)
+		runs.Go(func() { report(task(ctx)) })
 	}
-	if !sw.hasTrimmed.Swap(true) {
-		share.Go(func() { sw.warnOnce(ctx, trimFailed)(sw.trim(ctx)) })
-	}
-	share.Wait()
+	runUnlessDone(&sw.hasSwept, sweepFailed, hidden.Of(sw.st).Expiry().SweepWithoutRest)
+	runUnlessDone(&sw.hasTrimmed, trimFailed, sw.trim)
+	runs.Wait()
 }

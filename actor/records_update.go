@@ -42,7 +42,8 @@ func (r *Records[T]) UpsertRecord(ctx context.Context, id string, fn func(*T, *s
 	return wholeRecordOf(r.update(ctx, id, true /* creates */, fn))
 }
 
-// update also returns where the latest call of fn leaves its result. That call is the one that resolves the future.
+// update submits a typed update. It returns the update's future, and a record that holds the result once that future has
+// succeeded. Each run of fn overwrites the record.
 func (r *Records[T]) update(ctx context.Context, id string, creates bool, fn func(*T, *store.Commit) error) (*UpdateFuture, *Record[T]) {
 	result := new(Record[T])
 	update := func(tx *Tx) error {
@@ -110,8 +111,10 @@ func (rs *recordSet) remove(ctx context.Context, id string) *DoneFuture {
 	return withoutResult(rs.s.submitUpdate(ctx, "remove", remove, []string{id}, rs.checkDefinition()))
 }
 
-// changeIn makes a typed change in tx. It decodes the record into value, calls modify, and stores value. It also sets result
-// to what an update resolves to. Both value and result start as zero. result may be nil.
+// changeIn makes a typed change in tx. It decodes the record into value, calls modify, and stores value.
+//
+// value and result point to zero values of the record's type. Unless result is nil, it receives a copy of the value that
+// the record has afterwards.
 func (rs *recordSet) changeIn(tx *Tx, id string, creates bool, value, result any, modify func(*store.Commit) error) error {
 	if err := rs.checkTx(tx); err != nil {
 		return err
@@ -121,19 +124,17 @@ func (rs *recordSet) changeIn(tx *Tx, id string, creates bool, value, result any
 		return err
 	}
 	base := v.state
-	switch {
-	case base == nil:
+	if base == nil {
 		base = rs.newExecution(id)
-	case creates:
-		err = rs.checkUsable(base)
-	}
-	if err != nil {
-		return err
+	} else if creates {
+		if err := rs.checkUsable(base); err != nil {
+			return err
+		}
 	}
 	return tx.change(v, base, func(c *store.Commit) error { return rs.change(c, value, result, modify) })
 }
 
-// checkUsable refuses to create a record under the id of e, unless e is that record.
+// checkUsable returns an error if the execution that has a record's id belongs to another definition, or to a job or workflow.
 func (rs *recordSet) checkUsable(e *store.Execution) error {
 	var user string
 	switch {
@@ -182,7 +183,8 @@ func (rs *recordSet) delete(ctx context.Context, ref recordRef) error {
 	if err := rs.checkLoaded(ref); err != nil {
 		return err
 	}
-	// The commit is never sent. It shows the token of the loaded version, which an id's next record does not have.
+	// A new record under the same id may reach the same version, so the check also needs the loaded version's token.
+	// Only a prepared commit exposes that token. This one is never sent.
 	expected, err := rs.s.st.PrepareCommit(removalOf(ref.loaded))
 	if err != nil {
 		return err
@@ -190,12 +192,12 @@ func (rs *recordSet) delete(ctx context.Context, ref recordRef) error {
 	remove := func(tx *Tx) error { return tx.removeIfUnchanged(expected.Ref()) }
 	_, err = rs.s.submitUpdate(ctx, "delete", remove, []string{ref.id}, nil).Await(ctx)
 	if isConflict(err) {
-		rs.s.updates.requester.Lost(ref.id, ref.version) // A loop of Load and Delete needs a turn too.
+		rs.s.updates.requester.Lost(ref.id, ref.version) // A caller that keeps losing to other processes then gets a turn.
 	}
 	return err
 }
 
-// removeIfUnchanged removes a record, unless it has changed since the base of the given commit.
+// removeIfUnchanged removes a record if it still has the version and the token on which the expected commit is based.
 func (tx *Tx) removeIfUnchanged(expected store.CommitRef) error {
 	v, err := tx.readToChange(expected.ID, false /* creates */)
 	if err != nil {
@@ -204,6 +206,7 @@ func (tx *Tx) removeIfUnchanged(expected store.CommitRef) error {
 	if err := tx.remove(v); err != nil {
 		return err
 	}
+	// The removal is the transaction's only change, and shows the stored version. An error discards it.
 	found := tx.changes[0].write.Ref()
 	if found.Base != expected.Base || found.BaseToken != expected.BaseToken {
 		return &store.ConflictError{ID: expected.ID, Expected: expected.Base, Found: found.Base}

@@ -293,9 +293,10 @@ func (tx *Tx) change(v *view, base *store.Execution, fn func(*store.Commit) erro
 	return tx.remove(v)
 }
 
-// supersede releases what the commit will not need of the previous change of a view, once next has followed it.
+// supersede frees the state of the transaction's previous change to a record, because the change next replaces that state.
+// It drops the previous change entirely, unless the commit still needs its side effects or its check of the version.
 func (tx *Tx) supersede(v *view, next *change) {
-	if v.state == v.found {
+	if hasPreviousChange := v.state != v.found; !hasPreviousChange {
 		return
 	}
 	i := len(tx.changes) - 1
@@ -303,14 +304,15 @@ func (tx *Tx) supersede(v *view, next *change) {
 		i--
 	}
 	previous := &tx.changes[i]
-	saved, hasSideEffects := hidden.Of(tx.owner.updater.core.st).Joints().Supersede(previous.write)
-	tx.size -= saved
+	freedBytes, hasSideEffects := hidden.Of(tx.owner.updater.core.st).Joints().Supersede(previous.write)
+	tx.size -= freedBytes
 	previous.isSuperseded = true
-	isFirst := previous.write.Ref().Base == versionOf(v.found) // It has the commit's condition.
-	if !isFirst && !hasSideEffects {
-		next.isLast = next.isLast || previous.isLast
-		tx.changes = slices.Delete(tx.changes, i, i+1)
+	checksVersion := previous.write.Ref().Base == versionOf(v.found) // Only the record's first change does.
+	if checksVersion || hasSideEffects {
+		return
 	}
+	next.isLast = next.isLast || previous.isLast
+	tx.changes = slices.Delete(tx.changes, i, i+1)
 }
 
 // add appends a change, and fails the transaction if that makes it too large.

@@ -40,8 +40,8 @@ func (u *transaction) askForJointTurn() {
 	}
 }
 
-// letSmallerPass queues the transactions with at least size records again, behind the smaller ones that wait for o. Both
-// kinds keep their own order.
+// letSmallerPass reorders the transactions that are queued at o, or at the owners that wait for o. Those with at least size
+// records move behind the smaller ones. The large ones keep their order among themselves, and so do the small ones.
 func (o *owner) letSmallerPass(size int) {
 	o.updater.mu.Lock()
 	defer o.updater.mu.Unlock()
@@ -66,7 +66,7 @@ func (o *owner) letSmallerPass(size int) {
 	}
 	slices.SortFunc(large, func(a, b *transaction) int { return cmp.Compare(a.sequence, b.sequence) })
 	for _, u := range large {
-		u.admitted = u.limitBegan()
+		u.admitted = u.limitBegan() // Its time limit continues under the new owner.
 		o.updater.enqueue(u)
 	}
 }

@@ -77,16 +77,16 @@ func nextStep(f groupFacts) groupStep {
 // afterCommit is nextStep for a group whose commit has ended, and in which no repeat has been found.
 func afterCommit(f groupFacts) groupStep {
 	err := f.requests.commitErr
-	// Among several changes or executions, the error does not show what is gone.
+	// ErrGone does not say what is gone, so it is clear only for a single change to a single record.
 	isGoneUnclear := errors.Is(err, store.ErrGone) && f.changes+f.records > 2
-	// A repeat is reported as that, even if its change takes another record's key.
+	// An update that repeats an event must fail with ErrGone, even if its change would also take another record's key.
 	mayHideRepeat := isGoneUnclear || errors.Is(err, store.ErrTaken)
 	switch {
 	case err == nil:
 		return finishCommitted
 	case mayHideRepeat && f.hasUncheckedEvents:
 		return checkEvents
-	// Nothing can be gone, so an absent execution has existed for a moment.
+	// The group removes no timer or inbox event that could be gone. So a record that it found absent has existed briefly.
 	case isGoneUnclear && !f.consumes:
 		return rerunAfterConflict
 	case isConflict(err):

@@ -103,12 +103,13 @@ func (o *owner) run() {
 func (o *owner) settleGroup() {
 	g := o.group
 	step := nextStep(o.facts())
-	for ; step == checkEvents || step == sendCommit; step = nextStep(o.facts()) {
+	for step == checkEvents || step == sendCommit {
 		if step == checkEvents {
 			o.checkEvents()
 		} else {
 			o.commit()
 		}
+		step = nextStep(o.facts())
 	}
 	switch step {
 	case deleteExpired:

@@ -1,7 +1,6 @@
 package store
 
 import (
-	"cmp"
 	"errors"
 	"slices"
 
@@ -41,11 +40,14 @@ func (a *applier) applyAroundTakenKeys(batch []*Write, field string, reason erro
 			a.report(int(w.index), reason)
 		}
 	}
-	if len(free) == len(batch) || len(doubtful) == len(batch) {
+	isDivided := len(free) < len(batch) && len(doubtful) < len(batch)
+	if !isDivided {
 		return false
 	}
 	a.applyBatch(free)
-	if !a.applyAroundTakenKeys(doubtful, field, reason) { // The free writes have now taken or released their keys.
+	// The free writes have now taken or released their keys, so another read may divide the doubtful ones.
+	isDividedAgain := a.applyAroundTakenKeys(doubtful, field, reason)
+	if !isDividedAgain {
 		a.applyBatch(doubtful)
 	}
 	return true
@@ -81,11 +83,14 @@ func (a *applier) readHolders(batch []*Write, field string) *keyHolders {
 	for _, w := range commits {
 		h.keyReads[w] = w.loadsOfHolders(field)
 		for _, read := range h.keyReads[w] {
-			h.firstClaimant[*read.key] = cmp.Or(h.firstClaimant[*read.key], w)
+			if h.firstClaimant[*read.key] == nil {
+				h.firstClaimant[*read.key] = w
+			}
 			reads = append(reads, read)
 		}
 		for part := range w.parts {
-			h.writers[part.ID], h.rowReads[part.ID] = w, &Read{kind: readLoad, id: part.ID}
+			h.writers[part.ID] = w
+			h.rowReads[part.ID] = &Read{kind: readLoad, id: part.ID}
 			reads = append(reads, h.rowReads[part.ID])
 		}
 	}
@@ -103,21 +108,32 @@ func (h *keyHolders) claimOf(w *Write) (c claim) {
 	return c
 }
 
+// claimOfKey returns what the holder of one of w's keys means for w. read is the lookup of that holder.
 func (h *keyHolders) claimOfKey(w *Write, read *Read) claim {
-	switch err := h.errs[read]; {
-	case errors.Is(err, ErrNotFound) && h.firstClaimant[*read.key] != w:
+	key, err := *read.key, h.errs[read]
+	if errors.Is(err, ErrNotFound) && h.firstClaimant[key] != w {
+		return claimIsDoubtful // An earlier write of the batch may take the key.
+	}
+	if err != nil {
+		return claimIsFree // No holder is known.
+	}
+	holder := read.exec
+	stillHasKey := slices.Contains(key.Field.UniqueIn(holder.Context.Raw()), key.Value)
+	switch {
+	case h.writers[holder.ID] == w:
+		return claimIsFree // The key is w's own.
+	case h.writers[holder.ID] != nil:
+		return claimIsDoubtful // Another write of the batch may release the key.
+	case expiry{h.s}.HasEnded(holder):
 		return claimIsDoubtful
-	case err != nil, h.writers[read.exec.ID] == w:
-		return claimIsFree
-	case h.writers[read.exec.ID] != nil, expiry{h.s}.HasEnded(read.exec):
-		return claimIsDoubtful
-	case !slices.Contains(read.key.Field.UniqueIn(read.exec.Context.Raw()), read.key.Value): // It has changed while the triggers were off.
-		return claimIsDoubtful
+	case !stillHasKey:
+		return claimIsDoubtful // The holder has changed while the triggers were off.
 	}
 	return claimIsRefused
 }
 
-// canOnlyFailByKey reports whether no copy of a commit can have won, and it has no conflict, which would come before a key.
+// canOnlyFailByKey reports whether a taken key would be the commit's true outcome. That is not so if an earlier copy of the
+// commit may have won, or if the commit may have a conflict, which is reported before a taken key.
 func (h *keyHolders) canOnlyFailByKey(w *Write) bool {
 	hasReadKeys := isJoint(w) && len(w.joint.AbsentKeys) > 0
 	if w.encoded.Uncertain || hasReadKeys {

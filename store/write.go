@@ -156,6 +156,7 @@ type commitMemory struct {
 	state Execution
 }
 
+// newCommitMemory allocates the structs of a commit. If the commit tracks its attempts, those share the allocation too.
 func newCommitMemory(tracksAttempts bool) *commitMemory {
 	if !tracksAttempts {
 		return new(commitMemory)

@@ -25,14 +25,15 @@ func split(text string, visit func(part string, isVariable bool)) {
 	if strings.Count(text, "-") >= 4 { // The search is slow.
 		uuids = uuid.FindAllStringIndex(text, -1)
 	}
-	for at := 0; at < len(text); {
-		start := at + span(text[at:], false)
-		end := start + span(text[start:], true)
-		word := text[start:end]
-		isInUUID := slices.ContainsFunc(uuids, func(u []int) bool { return u[0] <= start && start < end && end <= u[1] })
-		visit(text[at:start], false)
+	for gapStart := 0; gapStart < len(text); {
+		wordStart := gapStart + span(text[gapStart:], false /* word */)
+		wordEnd := wordStart + span(text[wordStart:], true /* word */)
+		gap, word := text[gapStart:wordStart], text[wordStart:wordEnd]
+		surroundsWord := func(match []int) bool { return match[0] <= wordStart && wordEnd <= match[1] }
+		isInUUID := word != "" && slices.ContainsFunc(uuids, surroundsWord)
+		visit(gap, false /* isVariable */)
 		visit(word, isInUUID || strings.ContainsFunc(word, unicode.IsDigit))
-		at = end
+		gapStart = wordEnd
 	}
 }
 
@@ -69,24 +70,22 @@ func Literal(text string) string {
 	return strings.Join(all, "\n")
 }
 
-// Patterns returns the pattern of each error's row in a list. Errors that differ only in variables have a row each if
-// they have at most five different texts. Otherwise they share one.
+// Patterns maps each error to the pattern of its row in a list. Each different error gets its own row. But if more than
+// [mostTexts] differ only in their variables, they share one row, in which the variables are masked.
 func Patterns(texts []string) map[string]string {
 	patterns := make(map[string]string)
-	alike := make(map[string]map[string]bool)
 	for _, text := range texts {
-		if _, isKnown := patterns[text]; isKnown {
-			continue
+		if _, isKnown := patterns[text]; !isKnown {
+			patterns[text] = Literal(text)
 		}
-		literal := Literal(text)
-		masked := Mask(literal)
-		if alike[masked] == nil {
-			alike[masked] = make(map[string]bool)
-		}
-		patterns[text], alike[masked][literal] = literal, true
+	}
+	distinctLiterals := slices.Compact(slices.Sorted(maps.Values(patterns)))
+	literalsPerMask := make(map[string]int)
+	for _, literal := range distinctLiterals {
+		literalsPerMask[Mask(literal)]++
 	}
 	for text, literal := range patterns {
-		if masked := Mask(literal); len(alike[masked]) > mostTexts {
+		if masked := Mask(literal); literalsPerMask[masked] > mostTexts {
 			patterns[text] = masked
 		}
 	}
@@ -114,17 +113,19 @@ func Matches(filter, text string) bool {
 // Selects is like [Matches], but also accepts a pattern for the first line of text.
 func Selects(filter, text string) bool { return fits(filter, FirstLine(text)) || Matches(filter, text) }
 
+// fits reports whether text equals pattern, in which a # matches any variable of text.
 func fits(pattern, text string) bool {
-	rest, isEqual := Literal(pattern), true
+	unmatched, isEqual := Literal(pattern), true
 	split(strings.Join(lines(text), "\n"), func(part string, isVariable bool) {
-		if isVariable && strings.HasPrefix(rest, "#") {
+		if !isEqual {
+			return
+		}
+		if isVariable && strings.HasPrefix(unmatched, "#") {
 			part = "#"
 		}
-		if isEqual {
-			rest, isEqual = strings.CutPrefix(rest, part)
-		}
+		unmatched, isEqual = strings.CutPrefix(unmatched, part)
 	})
-	return isEqual && rest == ""
+	return isEqual && unmatched == ""
 }
 
 // Filter returns a filter that [Matches] the errors of a pattern, and fits into an address or a form. It is never empty.

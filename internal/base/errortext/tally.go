@@ -31,14 +31,14 @@ func (t *Tally) Add(line string, n int) {
 	masked := Mask(line)
 	counts := t.rows[masked]
 	switch {
-	case counts == nil && len(t.rows) == mostTallied:
+	case counts == nil && len(t.rows) == mostTallied: // The tally is full, so only the total counts it.
 	case counts == nil:
 		t.rows[masked] = map[string]int{strings.Clone(line): n} // It may be a part of a large response.
-	case counts[masked] > 0:
+	case counts[masked] > 0: // The texts have been merged.
 		counts[masked] += n
-	case counts[line] > 0 || len(counts) < mostTexts:
+	case counts[line] > 0 || len(counts) < mostTexts: // The text has a row, or there is room for one.
 		counts[strings.Clone(line)] += n
-	default:
+	default: // It is one text too many, so all are merged.
 		for _, count := range counts {
 			n += count
 		}

@@ -30,7 +30,10 @@ func (f keysFunction) definer() migration.Definer {
 	}
 }
 
-// body does not let the unique index raise the error, whose DETAIL would put the key into the server's log.
+// body returns the trigger function. It computes the keys that the record should have, deletes the record's other keys, and
+// inserts the missing ones.
+//
+// It raises the error for a duplicate itself, because the DETAIL of the unique index would put the key into the server's log.
 //
 // A writer at REPEATABLE READ would miss the declarations and keys that were added after its snapshot. Whoever adds those
 // also updates the row of quorate_keys_changed, so that such a writer gets a serialization failure.

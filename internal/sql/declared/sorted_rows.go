@@ -74,9 +74,12 @@ type element struct {
 	isNull, isString, isScalar string
 }
 
+// elementSQLite returns the expressions for the member that the next step of r reads in the document data.
 func elementSQLite(data string) element {
+	// The step reads the object into which an earlier step has descended, or else the document's context.
 	object := `coalesce(r.object,` + ifValid(data) + `),CASE WHEN r.object IS NULL THEN '$.context' ELSE '$' END`
-	// A path finds the first of several members with one name, so it serves only where the row's own value would not do.
+	// The member is wrapped in an array, so that json_each can yield a single value as it does the elements of a slice.
+	// asArray keeps a number's text, but finds only the first of several members with one name. Strings and integers avoid it.
 	member := ofBestMember(`WHEN typeof(m.atom) IN ('text','integer') THEN json_array(m.atom) ELSE `+asArray("m"), object, ` GLOB substr(r.steps,4,instr(r.steps,';')-4)`, `m.id`)
 	return element{
 		from: `json_each(coalesce(` + member + `,CASE WHEN ` + stepIsSlice + ` THEN '[[]]' ELSE '[null]' END),CASE WHEN ` + stepIsSlice + ` THEN '$[0]' ELSE '$' END) e` +
@@ -90,6 +93,9 @@ func elementSQLite(data string) element {
 	}
 }
 
+// elementPostgres returns the expressions for the member that the next step of r reads in a context. It wraps a single value
+// in an array, so that json_array_elements yields it as it does the elements of a slice. A slice that is no array yields an
+// object, which fits no kind.
 func elementPostgres(context string) element {
 	member := `(SELECT m.value FROM json_each(coalesce(r.object,` + context + `)) WITH ORDINALITY m` +
 		` WHERE m.key~('^'||substr(r.steps,4,strpos(r.steps,';')-4)||'$') AND json_typeof(m.value)<>'null' ORDER BY m.ordinality DESC LIMIT 1)`
@@ -107,6 +113,10 @@ func elementPostgres(context string) element {
 
 // SortedRows returns a query for the keys that a document has under some steps, as the columns value and verdict. A key
 // may occur twice. source is the result of [KeySource].
+//
+// The query is recursive. A row of r is a key under construction. Each iteration takes the row's first remaining step, reads
+// that step's member, and appends its encoding to the key. A slice yields a row for each element. A row without steps is a
+// finished key.
 func SortedRows(d engine.Dialect, source, steps string) string {
 	e, noObject := elementSQLite(source), `NULL`
 	if d == engine.PostgreSQL {
@@ -118,7 +128,11 @@ func SortedRows(d engine.Dialect, source, steps string) string {
 		` WHEN ` + stepAction + `='` + string(AppendTime) + `' THEN ` + encodeTime(d) +
 		` WHEN NOT ` + e.isString + ` THEN ` + encodeNumber(d) + ` END` +
 		` FROM (SELECT ` + e.text + ` AS t` + query.Unmerged(d) + `) t WHERE ` + e.isScalar + `)`
-	// A value that does not fit makes the key null. room is the limit on its size, which does not count the encoding.
+	// Each column of r has an expression for its first value, and one for its value after a step:
+	//   - steps are those that remain, and object is what the next one reads after a descent.
+	//   - value is the key so far. It becomes null at a member of the wrong kind.
+	//   - room is the limit on the key's size, plus the bytes that the encoding adds.
+	//   - place is the position in the key's slice, and is_empty tells that the latest member was missing or empty.
 	columns := []struct{ name, first, next string }{
 		{"steps", query.InByteOrder(d, steps), `substr(r.steps,` + query.Instr(d) + `(r.steps,';')+1)`},
 		{"object", noObject, `CASE WHEN ` + isDescent + ` THEN ` + e.object + ` END`},
@@ -148,12 +162,14 @@ func encodeText(d engine.Dialect) string {
 	return `replace(coalesce(` + folded + `,''),` + one + `,` + one + `||` + two + `)||` + one + `||` + one
 }
 
-// encodeNumber works on the decimal text, because the engines do not convert floats as Go does.
+// encodeNumber returns the encoding of a number: its power of ten and its first twenty digits, with its sign. It works on
+// the decimal text, because the engines do not convert floats as Go does. Three nested queries take off the sign, split the
+// rest at the exponent, and move the decimal point before the first digit that is not zero.
 func encodeNumber(d engine.Dialect) string {
 	instr := query.Instr(d)
 	unsigned := `SELECT ltrim(lower(coalesce(t,'0')),'-') AS n,CASE WHEN t LIKE '-%' THEN -1 ELSE 1 END*` + stepSign + ` AS sign`
-	e := instr + `(n||'e','e')`
-	split := `SELECT sign,substr(n,1,` + e + `-1) AS mantissa,coalesce(CAST(nullif(substr(n,` + e + `+1),'') AS NUMERIC),0) AS exponent`
+	exponentAt := instr + `(n||'e','e')`
+	split := `SELECT sign,substr(n,1,` + exponentAt + `-1) AS mantissa,coalesce(CAST(nullif(substr(n,` + exponentAt + `+1),'') AS NUMERIC),0) AS exponent`
 	const all = `replace(mantissa,'.','')`
 	normal := `SELECT sign,ltrim(` + all + `,'0')||'00000000000000000000' AS digits,` +
 		`exponent+` + instr + `(mantissa||'.','.')-1-length(` + all + `)+length(ltrim(` + all + `,'0')) AS power`
@@ -163,7 +179,8 @@ func encodeNumber(d engine.Dialect) string {
 		` FROM (` + normal + ` FROM (` + split + ` FROM (` + unsigned + query.Unmerged(d) + `) a` + query.Unmerged(d) + `) b` + query.Unmerged(d) + `) c)`
 }
 
-// encodeTime applies the zone itself, because the engines know fewer offsets than Go.
+// encodeTime returns the encoding of a time: its seconds since the year 1 in UTC, and its nanoseconds. z is the time's text,
+// as in 2026-01-31T09:00:00.5+01:00. The SQL subtracts the zone itself, because the engines know fewer offsets than Go.
 func encodeTime(d engine.Dialect) string {
 	const fraction = `substr(z,20,length(z)-25)`
 	const twoDigits = `[0-9][0-9]`

@@ -38,7 +38,8 @@ type keyTexts struct {
 
 var textsOfKeys = [keys.Forms][2]keyTexts{newKeyTexts(keys.Plain, ""), newKeyTexts(keys.Sorted, ",1")}
 
-// newKeyTexts takes the columns that follow the value in the form's row for a unique key.
+// newKeyTexts returns a form's texts for each dialect. PostgreSQL checks that a key is absent by inserting a placeholder for it.
+// furtherColumns has the values that such a row needs after the key.
 func newKeyTexts(form keys.Form, furtherColumns string) [2]keyTexts {
 	table := form.Table()
 	return [...]keyTexts{

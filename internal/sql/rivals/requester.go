@@ -178,10 +178,12 @@ func (r *Requester) updateRow() {
 		return
 	}
 	err := r.writeRow(r.ctx, row)
-	if wasInterrupted := err != nil && r.ctx.Err() != nil; wasInterrupted && row.isEmpty() {
-		return // Close must delete the old row.
+	isDeletion := row.isEmpty()
+	isInterruptedByClose := err != nil && r.ctx.Err() != nil
+	if isDeletion && isInterruptedByClose {
+		return // r.written keeps the old row, so Close deletes it.
 	}
-	// After any other error, the next renewal repeats a request, and a withdrawn one expires.
+	// Other errors need no retry. The next renewal repeats a failed write, and the row expires after a failed deletion.
 	r.written = row
 	r.writtenAt = time.Now()
 }

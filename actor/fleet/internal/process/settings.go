@@ -71,10 +71,12 @@ func settingIn(x *store.Execution, err error) (setting, error) {
 	return s, err
 }
 
-// SetPaused pauses or resumes a definition, and returns 1 if that has changed anything.
+// SetPaused pauses or resumes a definition. It returns the number of changes for the audit log, which is 0 or 1.
 func (p *Process) SetPaused(ctx context.Context, definition string, paused bool) (changed int, err error) {
-	if err := names.Check("definition", definition, names.Longest); paused && err != nil {
-		return 0, err
+	if paused {
+		if err := names.Check("definition", definition, names.Longest); err != nil {
+			return 0, err
+		}
 	}
 	err = overtime.Change(ctx, func(ctx context.Context) error {
 		hasChanged, err := p.setPaused(ctx, definition, paused)

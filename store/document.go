@@ -54,11 +54,11 @@ func parseDocument(text string, fields []field) (*jsonDocument, error) {
 		for more := true; more; {
 			s.Next()
 			from := s.Pos
-			if err := s.Key(); err != nil {
-				return nil, err
-			}
-			key := keyAt(text, from)
-			if next == len(fields) || fields[next].name != key {
+			if next == len(fields) || !s.SkipKey(fields[next].name) {
+				if err := s.Key(); err != nil {
+					return nil, err
+				}
+				key := keyAt(text, from)
 				next = slices.IndexFunc(fields, func(f field) bool { return f.name == key })
 			}
 			s.Next()

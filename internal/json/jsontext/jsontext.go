@@ -192,6 +192,16 @@ func (s *Scanner) Key() error {
 	return nil
 }
 
+// SkipKey is a faster Key for a name that needs no escape. It passes nothing unless that name and the colon are at Pos.
+func (s *Scanner) SkipKey(name string) bool {
+	rest, n := s.Text[s.Pos:], len(name)
+	isThere := len(rest) >= n+3 && rest[0] == '"' && rest[n+1:n+3] == `":` && rest[1:n+1] == name
+	if isThere {
+		s.Pos += n + 3
+	}
+	return isThere
+}
+
 // Quoted passes a string; Pos is at its opening quote.
 func (s *Scanner) Quoted() error {
 	text, i, seen := s.Text, s.Pos+1, uint64(0)

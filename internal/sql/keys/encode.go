@@ -178,13 +178,18 @@ func (f Field) in(context string, needsLast bool) (values []string, fits bool) {
 	if err != nil { // A newer release has declared it.
 		return nil, false
 	}
+	return spec.firstFieldsIn(context, len(spec), needsLast)
+}
+
+// firstFieldsIn returns the beginnings of a context's keys, which have n fields.
+func (s Spec) firstFieldsIn(context string, n int, needsLast bool) (values []string, fits bool) {
 	values = []string{""}
-	for i, p := range spec {
+	for i, p := range s[:n] {
 		found := p.valuesIn(context)
-		if needsLast && i == len(spec)-1 {
+		if needsLast && i == len(s)-1 {
 			found = slices.DeleteFunc(found, isEmpty)
 		}
-		if values, fits = spec.extend(values, i, found); !fits {
+		if values, fits = s.extend(values, i, found); !fits {
 			return nil, false
 		}
 	}

@@ -48,7 +48,8 @@ type Selection struct {
 	// IsBackward tells that the order of the records is the opposite of the index's.
 	IsBackward bool
 
-	spec Spec
+	spec      Spec
+	isBounded bool
 	prefixes
 }
 
@@ -126,6 +127,7 @@ func (s *Selection) bound(name string, value any, isLeast bool) error {
 		return &engine.InvalidError{Field: name, Reason: "is the zero time, which selects nothing; for no bound, leave it nil"}
 	}
 	encoded, _ := s.spec.encode(s.Given, b.json)
+	s.isBounded = true
 	isInverted := s.spec.opposesIndex(s.Given)
 	if isInverted {
 		encoded = endOf(encoded)
@@ -170,14 +172,18 @@ func Freeze(bound any) any {
 // Matches reports whether a record's context has one of the selected keys. So does one whose keys cannot be computed,
 // because its reader should learn that it is invalid.
 func (s *Selection) Matches(context string) bool {
-	values, fits := s.Field.In(context)
+	if s.spec == nil {
+		return textOf(plainMember(context, s.Field.Name)) == s.Value
+	}
+	decidingFields := s.Given
+	if s.isBounded {
+		decidingFields++
+	}
+	values, fits := s.spec.firstFieldsIn(context, decidingFields, false /* needsLast */)
 	return !fits || slices.ContainsFunc(values, s.has)
 }
 
 func (s *Selection) has(value string) bool {
-	if s.Field.Form() == Plain {
-		return value == s.Value
-	}
 	return slices.ContainsFunc(s.Ranges, func(r Range) bool { return r.From <= value && (r.Before == "" || value < r.Before) })
 }
 

@@ -16,6 +16,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/internal/sql/keys"
 	"github.com/quorate/quorate/internal/sql/query"
 	"github.com/quorate/quorate/internal/testing/testkit"
@@ -229,10 +230,17 @@ func (c queriesCase) play(seed int) {
 	records := c.collect(store.ListQuery{Limit: 1000})
 	c.wantGoToComputeTheStoredKeys(records)
 	for _, k := range all {
+		var pages []store.ListQuery
 		for range 8 {
-			c.compareRandomQuery(k, records)
+			pages = append(pages, c.compareRandomQuery(k, records)...)
 		}
+		c.compareInOneRequest(pages)
 	}
+	var byPrefix []store.ListQuery
+	for i := range 12 {
+		byPrefix = append(byPrefix, store.ListQuery{IDPrefix: c.id(fmt.Sprint(i + 22)), Limit: 5 + i%2, NewestFirst: i%3 == 0})
+	}
+	c.compareInOneRequest(byPrefix)
 	c.walkWhileChanging(records)
 }
 
@@ -304,7 +312,27 @@ func (c queriesCase) wantGoToComputeTheStoredKeys(records []Record[issue]) {
 	}
 }
 
-func (c queriesCase) compareRandomQuery(k issueKey, records []Record[issue]) {
+// compareInOneRequest checks that queries which share a request get the same pages as they do alone.
+func (c queriesCase) compareInOneRequest(queries []store.ListQuery) {
+	for i := range queries {
+		queries[i].DefinitionID = c.definition
+	}
+	pages, _, err := hidden.Of(c.s.st).ListAndCount(c.Context(), store.Linearizable, nil, nil, queries...)
+	c.must(err)
+	for i, q := range queries {
+		alone := await(c, c.issues.List(c.Context(), q))
+		var ids []string
+		for _, e := range pages[i].Executions {
+			ids = append(ids, e.ID)
+		}
+		if want := idsOfIssues(alone.Items); !slices.Equal(ids, want) || pages[i].Next != alone.Next {
+			c.Fatalf("%+v: got the page %q in a batch, want %q", q, ids, want)
+		}
+	}
+}
+
+// compareRandomQuery returns the query of each page.
+func (c queriesCase) compareRandomQuery(k issueKey, records []Record[issue]) (pages []store.ListQuery) {
 	ctx, r := c.Context(), c.random
 	given := k.given + r.IntN(min(2, len(k.fields)-k.given+1))
 	model, want := anyOf(r, records...).Value, slices.Clone(records)
@@ -344,6 +372,7 @@ func (c queriesCase) compareRandomQuery(k issueKey, records []Record[issue]) {
 		if !slices.Equal(idsOfIssues(got.Items), idsOfIssues(page)) {
 			c.Fatalf("%s: got the page %q, want %q", what, idsOfIssues(got.Items), idsOfIssues(page))
 		}
+		pages = append(pages, q)
 		q.Cursor = got.Next
 	}
 	if q.Cursor != "" {
@@ -353,6 +382,7 @@ func (c queriesCase) compareRandomQuery(k issueKey, records []Record[issue]) {
 	if n := await(c, c.issues.Count(ctx, q)); n.N != len(want) {
 		c.Fatalf("%s: counted %v, want %d", what, n, len(want))
 	}
+	return pages
 }
 
 func idsOfIssues(records []Record[issue]) (ids []string) {

@@ -6,12 +6,16 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/quorate/quorate/internal/sql/query"
 	"github.com/quorate/quorate/store/engine"
 )
 
 // An rqlite node spends more on each cell of a result than SQLite spends on finding the row. So a result of many rows
-// travels as one row, in which each cell joins the values of a column. The first cell has the number of rows, which
-// shows whether a value contained the separator. The query is then repeated in the ordinary form.
+// travels as one cell, which joins the number of rows and then the values of each column. That number shows whether a
+// value contained the separator. The query is then repeated in the ordinary form.
+//
+// The node also compiles each statement twice, which costs as much as reading a page. So the lists of a request that
+// differ only in their texts share one statement, with a row for each.
 
 const (
 	minJoinedRows = 8
@@ -47,67 +51,138 @@ func (s *Store) queryJoined(ctx context.Context, level Consistency, rowCount int
 	if rowCount < minJoinedRows {
 		return s.query(ctx, level, stmts)
 	}
-	joined := slices.Clone(stmts)
-	for i, st := range stmts {
-		if cols := joinedColumns[st.Name]; cols != nil {
-			joined[i].SQL = joinColumns(st.SQL, cols)
-		}
+	groups := groupLists(stmts)
+	joined := make([]engine.Statement, len(groups))
+	for i, group := range groups {
+		joined[i] = joinGroup(stmts, group)
 	}
-	results, err := s.query(ctx, level, joined)
-	for i := range results {
-		// A test double answers by the statement's name, with ordinary rows.
-		if results[i].Column(joinedRowsAs) == 0 && !splitColumns(&results[i], joinedColumns[stmts[i].Name]) {
+	answers, err := s.query(ctx, level, joined)
+	if err != nil {
+		return nil, err
+	}
+	results := make([]engine.Result, len(stmts))
+	for i, group := range groups {
+		if !splitGroup(answers[i], joinedColumns[joined[i].Name], group, results) {
 			return s.query(ctx, level, stmts)
 		}
 	}
-	return results, err
+	return results, nil
 }
 
-// joinColumns returns a query whose one row stands for the rows of sql. SQLite keeps their order for group_concat.
+// groupLists returns the indexes of the statements that can be sent as one. Any statement but a list is alone in its group.
+func groupLists(stmts []engine.Statement) (groups [][]int) {
+	for i, st := range stmts {
+		at := -1
+		if strings.HasPrefix(st.Name, listAndLoadName) {
+			at = slices.IndexFunc(groups, func(group []int) bool { return differOnlyInTexts(stmts[group[0]], st) })
+		}
+		if at < 0 {
+			groups = append(groups, []int{i})
+		} else {
+			groups[at] = append(groups[at], i)
+		}
+	}
+	return groups
+}
+
+func isText(v engine.Value) bool { return v.Kind() == engine.KindText }
+
+func differOnlyInTexts(a, b engine.Statement) bool {
+	return a.SQL == b.SQL && slices.EqualFunc(a.Args, b.Args, func(x, y engine.Value) bool { return x == y || isText(x) && isText(y) })
+}
+
+// joinGroup returns a statement whose result has a cell for each statement of a group.
+func joinGroup(stmts []engine.Statement, group []int) engine.Statement {
+	st := stmts[group[0]]
+	cols := joinedColumns[st.Name]
+	if cols == nil {
+		return st
+	}
+	st.SQL = joinColumns(st.SQL, cols)
+	if len(group) == 1 {
+		return st
+	}
+	// The texts come from a table. The integers remain parameters, since a LIMIT cannot refer to a column.
+	var args []engine.Value
+	parts := strings.Split(st.SQL, "?")
+	textCount := 0
+	for i, arg := range st.Args {
+		if isText(arg) {
+			textCount++
+			parts[i] += "texts.column" + strconv.Itoa(textCount)
+		} else {
+			parts[i] += "?"
+			args = append(args, arg)
+		}
+	}
+	for _, i := range group {
+		args = append(args, slices.DeleteFunc(slices.Clone(stmts[i].Args), func(v engine.Value) bool { return !isText(v) })...)
+	}
+	rows := slices.Repeat([]string{"(" + query.Marks(textCount) + ")"}, len(group))
+	st.SQL = "SELECT (" + strings.Join(parts, "") + ") AS " + joinedRowsAs + " FROM (VALUES " + strings.Join(rows, ",") + ") texts"
+	st.Args = args
+	return st
+}
+
+// joinColumns returns a query whose one cell stands for the rows of sql, and is null without any. SQLite keeps their order
+// for group_concat.
 func joinColumns(sql string, cols []resultColumn) string {
 	var b strings.Builder
-	b.WriteString("SELECT count(*) AS " + joinedRowsAs)
+	b.WriteString("SELECT count(*)")
 	for _, c := range cols {
 		null := "char(0)"
 		if c.isInt {
 			null = "''"
 		}
-		b.WriteString(",group_concat(ifnull(" + c.name + "," + null + "),'" + valueSeparator + "') AS " + c.name)
+		b.WriteString("||'" + valueSeparator + "'||group_concat(ifnull(" + c.name + "," + null + "),'" + valueSeparator + "')")
 	}
-	return b.String() + " FROM (" + sql + ")"
+	return b.String() + " AS " + joinedRowsAs + " FROM (" + sql + ")"
 }
 
-// splitColumns replaces the result of joinColumns by the rows that it stands for. It reports false if it cannot tell
-// what those are.
-func splitColumns(res *engine.Result, cols []resultColumn) bool {
-	width := len(cols)
-	if len(res.Columns) != width+1 || res.Len() != 1 {
+// splitGroup sets the results of a group's statements from the answer to joinGroup. It reports false if it cannot.
+func splitGroup(answer engine.Result, cols []resultColumn, group []int, results []engine.Result) (ok bool) {
+	if answer.Column(joinedRowsAs) != 0 { // A test double answers even a joined statement with ordinary rows.
+		results[group[0]] = answer
+		return len(group) == 1
+	}
+	if len(answer.Values) != len(group) {
 		return false
 	}
-	rowCount, _ := res.Values[0].Int()
-	cells := res.Values[1:]
-	res.Columns, res.Values = res.Columns[1:], nil
-	if rowCount == 0 {
-		return true
-	}
-	for at, c := range cols {
-		joined, _ := cells[at].Bytes()
-		if int64(strings.Count(joined, valueSeparator))+1 != rowCount {
+	for i, cell := range answer.Values {
+		if results[group[i]], ok = splitColumns(cell, cols); !ok {
 			return false
-		}
-		if res.Values == nil {
-			res.Values = make([]engine.Value, int(rowCount)*width)
-		}
-		for text := range strings.SplitSeq(joined, valueSeparator) {
-			v, ok := c.parse(text)
-			if !ok {
-				return false
-			}
-			res.Values[at] = v
-			at += width
 		}
 	}
 	return true
+}
+
+// splitColumns returns the rows that the cell of joinColumns stands for, or false if it cannot tell what those are.
+func splitColumns(cell engine.Value, cols []resultColumn) (res engine.Result, ok bool) {
+	width := len(cols)
+	res.Columns = make([]string, width)
+	for at, c := range cols {
+		res.Columns[at] = c.name
+	}
+	if cell.IsNull() {
+		return res, true
+	}
+	joined, _ := cell.Bytes()
+	count, joined, _ := strings.Cut(joined, valueSeparator)
+	valueCount := strings.Count(joined, valueSeparator) + 1
+	rowCount := valueCount / width
+	if valueCount%width != 0 || count != strconv.Itoa(rowCount) {
+		return res, false
+	}
+	res.Values = make([]engine.Value, valueCount)
+	n := 0
+	for text := range strings.SplitSeq(joined, valueSeparator) {
+		row, at := n%rowCount, n/rowCount
+		if res.Values[row*width+at], ok = cols[at].parse(text); !ok {
+			return res, false
+		}
+		n++
+	}
+	return res, true
 }
 
 func (c resultColumn) parse(text string) (engine.Value, bool) {

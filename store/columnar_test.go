@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"log/slog"
 	"reflect"
+	"slices"
 	"strings"
 	"testing"
 
@@ -59,6 +60,31 @@ func compareJoinedRows(t *testing.T, urls []string) {
 			t.Errorf("%s: %d requests gave %v, %v; want %v", name, requests, got, err, want)
 		}
 	}
+	compareGroupedLists(t, s, &requests)
+}
+
+func compareGroupedLists(t *testing.T, s *Store, requests *int) {
+	const sql = `SELECT id,? AS definition_id,1 AS version,'' AS list,'' AS summary,2 AS created,3 AS moved,'t' AS token,'{}' AS data,NULL AS withheld` +
+		` FROM (SELECT 'a' AS id UNION ALL SELECT 'b' UNION ALL SELECT 'c') WHERE id>? ORDER BY id DESC LIMIT ?`
+	list := func(definition, after string, limit int64) engine.Statement {
+		return engine.Statement{Name: listAndLoadName, SQL: sql, Args: []engine.Value{engine.Text(definition), engine.Text(after), engine.Int(limit)}}
+	}
+	for lastDefinition, wantRequests := range map[string]int{"z": 1, "z" + valueSeparator: 2} {
+		stmts := []engine.Statement{list("w", "", 2), list("x", "", 3), testkit.Statement(`SELECT 7 AS other`), list("y", "c", 2), list(lastDefinition, "b", 2)}
+		if groups := groupLists(stmts); !reflect.DeepEqual(groups, [][]int{{0, 3, 4}, {1}, {2}}) {
+			t.Errorf("the groups are %v", groups)
+		}
+		want, err := s.query(t.Context(), Linearizable, stmts)
+		if err != nil {
+			t.Fatal(err)
+		}
+		*requests = 0
+		got, err := s.queryJoined(t.Context(), Linearizable, minJoinedRows, stmts)
+		hasSameRows := func(a, b engine.Result) bool { return slices.Equal(a.Values, b.Values) }
+		if err != nil || !slices.EqualFunc(got, want, hasSameRows) || *requests != wantRequests {
+			t.Errorf("%d requests gave %v, %v; want %v", *requests, got, err, want)
+		}
+	}
 }
 
 func allValues(results []engine.Result) (values []engine.Value) {
@@ -69,23 +95,23 @@ func allValues(results []engine.Result) (values []engine.Value) {
 }
 
 func FuzzSplitColumns(f *testing.F) {
-	f.Add(int64(2), "a\b\x00", "1\b")
-	f.Add(int64(1<<40), "a", "1")
-	f.Add(int64(-1), "", "")
-	f.Fuzz(func(t *testing.T, rowCount int64, texts, numbers string) {
-		res := engine.Result{Columns: []string{joinedRowsAs, "id", "n"}, Values: []engine.Value{engine.Int(rowCount), engine.Text(texts), engine.Text(numbers)}}
-		if !splitColumns(&res, []resultColumn{{"id", false}, {"n", true}}) {
+	for _, cell := range []string{"2\ba\b\x00\b1\b", "1099511627776\ba\b1", "-1\b\b", "0", ""} {
+		f.Add(cell)
+	}
+	f.Fuzz(func(t *testing.T, cell string) {
+		res, ok := splitColumns(engine.Text(cell), []resultColumn{{"id", false}, {"n", true}})
+		if !ok {
 			return
 		}
-		var ids []string
+		start := fmt.Sprint(res.Len(), valueSeparator)
 		for i := range res.Len() {
 			id, isText := res.Row(i)[0].Text()
 			if !isText {
 				id = joinedNull
 			}
-			ids = append(ids, id)
+			start += id + valueSeparator
 		}
-		if int64(res.Len()) != rowCount || rowCount > 0 && strings.Join(ids, valueSeparator) != texts {
+		if !strings.HasPrefix(cell, start) || strings.Count(cell, valueSeparator) != 2*res.Len() {
 			t.Errorf("got the rows %v", res.Values)
 		}
 	})

@@ -38,7 +38,10 @@ const keyEnd = "\x00"
 
 // takeCursor validates the query's cursor, and notes where it stands.
 func (l *listBuilder) takeCursor() (err error) {
-	if l.cursorTime, l.cursorID, err = parseCursor(l.query.Cursor, l.filterHash); err != nil {
+	if l.query.Cursor == "" {
+		return nil
+	}
+	if l.cursorTime, l.cursorID, err = parseCursor(l.query.Cursor, filterHash(l.query)); err != nil {
 		return err
 	}
 	if l.isOrderedByKey() {
@@ -62,7 +65,7 @@ func (l *listBuilder) cursorAfter(row listedRow) string {
 	if l.isDescending() && len(last) > maxCursorID { // makeCursor would round the id up, so the next page would repeat it.
 		last = strings.ToValidUTF8(last[:maxCursorID], "")
 	}
-	return makeCursor(row.sortTime, last, l.filterHash)
+	return makeCursor(row.sortTime, last, filterHash(l.query))
 }
 
 // makeCursor encodes the sort time and the id of a page's last execution, in URL-safe base64. A
@@ -79,11 +82,8 @@ func makeCursor(moved int64, last string, filter uint64) string {
 	return base64.RawURLEncoding.EncodeToString(binary.BigEndian.AppendUint64(b, sum.Sum64()^filter))
 }
 
-// parseCursor is the inverse of makeCursor. An empty cursor gives zero values.
+// parseCursor is the inverse of makeCursor.
 func parseCursor(cursor string, filter uint64) (moved int64, last string, err error) {
-	if cursor == "" {
-		return 0, "", nil
-	}
 	b, _ := base64.RawURLEncoding.DecodeString(cursor)
 	// The id lies between 8 bytes of time and 8 bytes of checksum. Encoding the cursor again validates it.
 	if end := len(b) - 8; end >= 8 {

@@ -2,6 +2,7 @@ package store
 
 import (
 	"strconv"
+	"strings"
 
 	"github.com/quorate/quorate/internal/sql/query"
 	"github.com/quorate/quorate/store/engine"
@@ -10,6 +11,10 @@ import (
 // On PostgreSQL, each subquery of a list has an ORDER BY that only the intended index satisfies. The
 // plan then does not depend on statistics: see [query.NoSort]. The documentation of package plan explains
 // the other SQL idioms, such as OFFSET 0.
+
+// hideParameters keeps the planner from seeing the values of a statement's parameters. They cannot improve its plan, but
+// would make it look cheaper than the prepared one, so that each list would be planned anew.
+func hideParameters(sql string) string { return strings.ReplaceAll(sql, "?", "(SELECT ?)") }
 
 // labelOrder orders the rows of one label by id. Including the name keeps the planner from using the
 // primary key.
@@ -43,10 +48,14 @@ const maxSortedByTime = 5000
 // fromStatusIndexOnPostgres appends a FROM clause that yields, as e, at least the first page of each
 // definition and status.
 func (l *listBuilder) fromStatusIndexOnPostgres(limit engine.Value) {
-	const executions = "SELECT p.id,p.quorate_moved FROM executions p" + query.NoSort + " WHERE p.quorate_list=k.y AND p.definition_id="
+	columns := "p.id,p.quorate_moved"
+	if l.readsRowsOnce() {
+		columns = "p.*"
+	}
+	executions := "SELECT " + columns + " FROM executions p" + query.NoSort + " WHERE p.quorate_list=k.y AND p.definition_id="
 	// ANY keeps the definition in the sort order. With plain equality, the primary key would satisfy that
 	// order too.
-	const byID, byTime = executions + "ANY(ARRAY[d.x])", executions + "d.x"
+	byID, byTime := executions+"ANY(ARRAY[d.x])", executions+"d.x"
 	idOrder := " ORDER BY " + l.inDirection("p.definition_id", l.inByteOrder("p.id"))
 	timeOrder := " ORDER BY " + l.indexOrder("p")
 

@@ -45,7 +45,7 @@ func FuzzCursor(f *testing.F) {
 			if !errors.Is(err, ErrInvalid) {
 				t.Errorf("%q: %v", cursor, err)
 			}
-		case cursor != "" && makeCursor(moved, last, filter) != cursor:
+		case makeCursor(moved, last, filter) != cursor:
 			t.Errorf("%q was taken for the cursor after %q", cursor, last)
 		}
 	})

@@ -6235,13 +6235,13 @@ FROM (
     (
       SELECT l.name,l.execution_id
       FROM quorate_labels l CROSS JOIN generate_series(1,(SELECT 1)) no_sort
-      WHERE l.name=ANY(ARRAY[?]) AND l.value=?
+      WHERE l.name=ANY(ARRAY[(SELECT ?)]) AND l.value=(SELECT ?)
       ORDER BY l.name,l.execution_id
     )
   ) l
     CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id COLLATE "C"=l.execution_id OFFSET 0) e
   WHERE true
-  LIMIT ?
+  LIMIT (SELECT ?)
 ) q;
 
 -- count
@@ -6252,13 +6252,13 @@ FROM (
     (
       SELECT l.name,l.execution_id
       FROM quorate_labels l CROSS JOIN generate_series(1,(SELECT 1)) no_sort
-      WHERE l.name=ANY(ARRAY[?]) AND l.value=?
+      WHERE l.name=ANY(ARRAY[(SELECT ?)]) AND l.value=(SELECT ?)
       ORDER BY l.name,l.execution_id
     )
   ) l
     CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id COLLATE "C"=l.execution_id OFFSET 0) e
-  WHERE true AND e.definition_id=?
-  LIMIT ?
+  WHERE true AND e.definition_id=(SELECT ?)
+  LIMIT (SELECT ?)
 ) q;
 
 -- count
@@ -6271,33 +6271,33 @@ FROM (
     WHERE l.name=(
       SELECT f.name
       FROM quorate_sorted_fields f
-      WHERE f.definition_id=? AND f.field=? AND f.ready=1
+      WHERE f.definition_id=(SELECT ?) AND f.field=(SELECT ?) AND f.ready=1
       ORDER BY f.is_unique DESC
       LIMIT 1
     )
-      AND (l.value,l.execution_id)>(?,?)
-      AND l.value<?
+      AND (l.value,l.execution_id)>((SELECT ?),(SELECT ?))
+      AND l.value<(SELECT ?)
     ORDER BY l.value,l.execution_id
   ) l
     CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id COLLATE "C"=l.execution_id OFFSET 0) e
   WHERE true
-    AND e.definition_id=?
+    AND e.definition_id=(SELECT ?)
     AND (
       SELECT 1
       FROM quorate_labels t
       WHERE t.execution_id=l.execution_id
         AND t.name||''='.expires'
         AND CASE
-          WHEN t.value BETWEEN '0' AND ?
+          WHEN t.value BETWEEN '0' AND (SELECT ?)
             THEN (
               SELECT CAST(substring(quorate_json(CAST(u.data AS TEXT),'expires_at') FROM '^[0-9]{1,18}') AS bigint)
               FROM executions u
               WHERE u.id COLLATE "C"=t.execution_id
-            )<=?
+            )<=(SELECT ?)
           ELSE false
         END
     ) IS NULL
-  LIMIT ?
+  LIMIT (SELECT ?)
 ) q;
 
 -- count
@@ -6310,33 +6310,33 @@ FROM (
     WHERE l.name=(
       SELECT f.name
       FROM quorate_sorted_fields f
-      WHERE f.definition_id=? AND f.field=? AND f.ready=1
+      WHERE f.definition_id=(SELECT ?) AND f.field=(SELECT ?) AND f.ready=1
       ORDER BY f.is_unique DESC
       LIMIT 1
     )
-      AND l.value>=?
-      AND (l.value,l.execution_id)<(?,?)
+      AND l.value>=(SELECT ?)
+      AND (l.value,l.execution_id)<((SELECT ?),(SELECT ?))
     ORDER BY l.value DESC,l.execution_id DESC
   ) l
     CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id COLLATE "C"=l.execution_id OFFSET 0) e
   WHERE true
-    AND e.definition_id=?
+    AND e.definition_id=(SELECT ?)
     AND (
       SELECT 1
       FROM quorate_labels t
       WHERE t.execution_id=l.execution_id
         AND t.name||''='.expires'
         AND CASE
-          WHEN t.value BETWEEN '0' AND ?
+          WHEN t.value BETWEEN '0' AND (SELECT ?)
             THEN (
               SELECT CAST(substring(quorate_json(CAST(u.data AS TEXT),'expires_at') FROM '^[0-9]{1,18}') AS bigint)
               FROM executions u
               WHERE u.id COLLATE "C"=t.execution_id
-            )<=?
+            )<=(SELECT ?)
           ELSE false
         END
     ) IS NULL
-  LIMIT ?
+  LIMIT (SELECT ?)
 ) q;
 
 -- count
@@ -6347,62 +6347,10 @@ WITH RECURSIVE d(x) AS (
   FROM d
   WHERE d.x IS NOT NULL
 ),
-  k(y) AS (VALUES (?))
-SELECT count(*) AS n
-FROM (
-  SELECT e.id AS id
-  FROM d
-    CROSS JOIN k
-    CROSS JOIN LATERAL (
-      SELECT count(*)<5000 AS few
-      FROM (
-        SELECT p.id,p.quorate_moved
-        FROM executions p CROSS JOIN generate_series(1,(SELECT 1)) no_sort
-        WHERE p.quorate_list=k.y AND p.definition_id=ANY(ARRAY[d.x]) AND p.id COLLATE "C"<? AND p.id COLLATE "C">=?
-        ORDER BY p.definition_id,p.id COLLATE "C"
-        LIMIT 5000
-      ) c
-    ) prefix
-    CROSS JOIN LATERAL (
-      (
-        SELECT p.id,p.quorate_moved
-        FROM executions p CROSS JOIN generate_series(1,(SELECT 1)) no_sort
-        WHERE p.quorate_list=k.y
-          AND p.definition_id=ANY(ARRAY[d.x])
-          AND prefix.few
-          AND p.quorate_moved>?
-          AND p.quorate_moved<?
-          AND p.id COLLATE "C"<?
-          AND p.id COLLATE "C">=?
-        ORDER BY p.definition_id,p.id COLLATE "C"
-        LIMIT 5000
-      )
-      UNION ALL (
-        SELECT p.id,p.quorate_moved
-        FROM executions p CROSS JOIN generate_series(1,(SELECT 1)) no_sort
-        WHERE p.quorate_list=k.y
-          AND p.definition_id=d.x
-          AND NOT prefix.few
-          AND p.quorate_moved>?
-          AND p.quorate_moved<?
-          AND p.id COLLATE "C"<?
-          AND p.id COLLATE "C">=?
-        ORDER BY p.quorate_moved,p.id COLLATE "C"
-        LIMIT ?
-      )
-    ) e
-  LIMIT ?
-) q;
-
--- count
-WITH RECURSIVE d(x) AS (
-  SELECT (SELECT n.definition_id FROM executions n WHERE true ORDER BY n.definition_id LIMIT 1)
-  UNION ALL
-  SELECT (SELECT n.definition_id FROM executions n WHERE true AND n.definition_id>d.x ORDER BY n.definition_id LIMIT 1)
-  FROM d
-  WHERE d.x IS NOT NULL
-),
-  k(y) AS (VALUES (?))
+  k(y) AS (
+    VALUES ('PENDING'),('PENDING+'),('RUNNING'),('RUNNING+'),('DONE'),('DONE+'),('CANCELLED'),('CANCELLED+'),('SUSPENDED'),
+      ('SUSPENDED+'),('CANCELLING'),('CANCELLING+'),('FAILED'),('FAILED+')
+  )
 SELECT count(*) AS n
 FROM (
   SELECT e.id AS id
@@ -6412,14 +6360,13 @@ FROM (
       SELECT p.id,p.quorate_moved
       FROM executions p CROSS JOIN generate_series(1,(SELECT 1)) no_sort
       WHERE p.quorate_list=k.y
-        AND p.definition_id=d.x
-        AND p.quorate_moved>?
-        AND p.quorate_moved<?
-        AND (p.quorate_moved<? OR p.commit_token<?)
-      ORDER BY p.quorate_moved,p.id COLLATE "C"
-      LIMIT ?
+        AND p.definition_id=ANY(ARRAY[d.x])
+        AND p.id COLLATE "C"<(SELECT ?)
+        AND p.id COLLATE "C">=(SELECT ?)
+      ORDER BY p.definition_id,p.id COLLATE "C"
+      LIMIT (SELECT ?)
     ) e
-  LIMIT ?
+  LIMIT (SELECT ?)
 ) q;
 
 -- count
@@ -6430,7 +6377,10 @@ WITH RECURSIVE d(x) AS (
   FROM d
   WHERE d.x IS NOT NULL
 ),
-  k(y) AS (VALUES (?))
+  k(y) AS (
+    VALUES ('PENDING'),('PENDING+'),('RUNNING'),('RUNNING+'),('DONE'),('DONE+'),('CANCELLED'),('CANCELLED+'),('SUSPENDED'),
+      ('SUSPENDED+'),('CANCELLING'),('CANCELLING+'),('FAILED'),('FAILED+')
+  )
 SELECT count(*) AS n
 FROM (
   SELECT e.id AS id
@@ -6441,9 +6391,9 @@ FROM (
       FROM executions p CROSS JOIN generate_series(1,(SELECT 1)) no_sort
       WHERE p.quorate_list=k.y AND p.definition_id=ANY(ARRAY[d.x])
       ORDER BY p.definition_id,p.id COLLATE "C"
-      LIMIT ?
+      LIMIT (SELECT ?)
     ) e
-  LIMIT ?
+  LIMIT (SELECT ?)
 ) q;
 
 -- count
@@ -6454,24 +6404,7 @@ WITH RECURSIVE d(x) AS (
   FROM d
   WHERE d.x IS NOT NULL
 ),
-  k(y) AS (VALUES (?))
-SELECT count(*) AS n
-FROM (
-  SELECT e.id AS id
-  FROM d
-    CROSS JOIN k
-    CROSS JOIN LATERAL (
-      SELECT p.id,p.quorate_moved
-      FROM executions p CROSS JOIN generate_series(1,(SELECT 1)) no_sort
-      WHERE p.quorate_list=k.y AND p.definition_id=ANY(ARRAY[d.x]) AND p.id COLLATE "C"<? AND p.id COLLATE "C">=?
-      ORDER BY p.definition_id,p.id COLLATE "C"
-      LIMIT ?
-    ) e
-  LIMIT ?
-) q;
-
--- count
-WITH d(x) AS (VALUES (?)),k(y) AS (VALUES (?))
+  k(y) AS (VALUES ('DONE'),('DONE+'),('CANCELLED'),('CANCELLED+'),('FAILED'),('FAILED+'))
 SELECT count(*) AS n
 FROM (
   SELECT e.id AS id
@@ -6482,7 +6415,10 @@ FROM (
       FROM (
         SELECT p.id,p.quorate_moved
         FROM executions p CROSS JOIN generate_series(1,(SELECT 1)) no_sort
-        WHERE p.quorate_list=k.y AND p.definition_id=ANY(ARRAY[d.x]) AND p.id COLLATE "C"<? AND p.id COLLATE "C">=?
+        WHERE p.quorate_list=k.y
+          AND p.definition_id=ANY(ARRAY[d.x])
+          AND p.id COLLATE "C"<(SELECT ?)
+          AND p.id COLLATE "C">=(SELECT ?)
         ORDER BY p.definition_id,p.id COLLATE "C"
         LIMIT 5000
       ) c
@@ -6494,10 +6430,10 @@ FROM (
         WHERE p.quorate_list=k.y
           AND p.definition_id=ANY(ARRAY[d.x])
           AND prefix.few
-          AND p.quorate_moved>?
-          AND p.quorate_moved<?
-          AND p.id COLLATE "C"<?
-          AND p.id COLLATE "C">=?
+          AND p.quorate_moved>(SELECT ?)
+          AND p.quorate_moved<(SELECT ?)
+          AND p.id COLLATE "C"<(SELECT ?)
+          AND p.id COLLATE "C">=(SELECT ?)
         ORDER BY p.definition_id,p.id COLLATE "C"
         LIMIT 5000
       )
@@ -6507,19 +6443,153 @@ FROM (
         WHERE p.quorate_list=k.y
           AND p.definition_id=d.x
           AND NOT prefix.few
-          AND p.quorate_moved>?
-          AND p.quorate_moved<?
-          AND p.id COLLATE "C"<?
-          AND p.id COLLATE "C">=?
+          AND p.quorate_moved>(SELECT ?)
+          AND p.quorate_moved<(SELECT ?)
+          AND p.id COLLATE "C"<(SELECT ?)
+          AND p.id COLLATE "C">=(SELECT ?)
         ORDER BY p.quorate_moved,p.id COLLATE "C"
-        LIMIT ?
+        LIMIT (SELECT ?)
       )
     ) e
-  LIMIT ?
+  LIMIT (SELECT ?)
 ) q;
 
 -- count
-WITH d(x) AS (VALUES (?)),k(y) AS (VALUES (?))
+WITH RECURSIVE d(x) AS (
+  SELECT (SELECT n.definition_id FROM executions n WHERE true ORDER BY n.definition_id LIMIT 1)
+  UNION ALL
+  SELECT (SELECT n.definition_id FROM executions n WHERE true AND n.definition_id>d.x ORDER BY n.definition_id LIMIT 1)
+  FROM d
+  WHERE d.x IS NOT NULL
+),
+  k(y) AS (VALUES ('PENDING'),('PENDING+'),('RUNNING'),('RUNNING+'),('SUSPENDED'),('SUSPENDED+'),('CANCELLING'),('CANCELLING+'))
+SELECT count(*) AS n
+FROM (
+  SELECT e.id AS id
+  FROM d
+    CROSS JOIN k
+    CROSS JOIN LATERAL (
+      SELECT p.id,p.quorate_moved
+      FROM executions p CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+      WHERE p.quorate_list=k.y
+        AND p.definition_id=d.x
+        AND p.quorate_moved>(SELECT ?)
+        AND p.quorate_moved<(SELECT ?)
+        AND (p.quorate_moved<(SELECT ?) OR p.commit_token<(SELECT ?))
+      ORDER BY p.quorate_moved,p.id COLLATE "C"
+      LIMIT (SELECT ?)
+    ) e
+  LIMIT (SELECT ?)
+) q;
+
+-- count
+WITH d(x) AS (VALUES ((SELECT ?))),
+  k(y) AS (
+    VALUES ('PENDING'),('PENDING+'),('RUNNING'),('RUNNING+'),('DONE'),('DONE+'),('CANCELLED'),('CANCELLED+'),('SUSPENDED'),
+      ('SUSPENDED+'),('CANCELLING'),('CANCELLING+'),('FAILED'),('FAILED+'),(''),('+')
+  )
+SELECT count(*) AS n
+FROM (
+  SELECT e.id AS id
+  FROM d
+    CROSS JOIN k
+    CROSS JOIN LATERAL (
+      SELECT p.id,p.quorate_moved
+      FROM executions p CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+      WHERE p.quorate_list=k.y AND p.definition_id=ANY(ARRAY[d.x])
+      ORDER BY p.definition_id,p.id COLLATE "C"
+      LIMIT (SELECT ?)
+    ) e
+  LIMIT (SELECT ?)
+) q;
+
+-- count
+WITH d(x) AS (VALUES ((SELECT ?))),k(y) AS (VALUES ('CANCELLED'),('CANCELLED+'))
+SELECT count(*) AS n
+FROM (
+  SELECT e.id AS id
+  FROM d
+    CROSS JOIN k
+    CROSS JOIN LATERAL (
+      SELECT p.id,p.quorate_moved
+      FROM executions p CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+      WHERE p.quorate_list=k.y AND p.definition_id=ANY(ARRAY[d.x])
+      ORDER BY p.definition_id,p.id COLLATE "C"
+      LIMIT (SELECT ?)
+    ) e
+  LIMIT (SELECT ?)
+) q;
+
+-- count
+WITH d(x) AS (VALUES ((SELECT ?))),k(y) AS (VALUES ('DONE'),('DONE+'))
+SELECT count(*) AS n
+FROM (
+  SELECT e.id AS id
+  FROM d
+    CROSS JOIN k
+    CROSS JOIN LATERAL (
+      SELECT p.id,p.quorate_moved
+      FROM executions p CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+      WHERE p.quorate_list=k.y AND p.definition_id=ANY(ARRAY[d.x])
+      ORDER BY p.definition_id,p.id COLLATE "C"
+      LIMIT (SELECT ?)
+    ) e
+  LIMIT (SELECT ?)
+) q;
+
+-- count
+WITH d(x) AS (VALUES ((SELECT ?))),k(y) AS (VALUES ('DONE'),('DONE+'),('CANCELLED'),('CANCELLED+'),('FAILED'),('FAILED+'))
+SELECT count(*) AS n
+FROM (
+  SELECT e.id AS id
+  FROM d
+    CROSS JOIN k
+    CROSS JOIN LATERAL (
+      SELECT count(*)<5000 AS few
+      FROM (
+        SELECT p.id,p.quorate_moved
+        FROM executions p CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+        WHERE p.quorate_list=k.y
+          AND p.definition_id=ANY(ARRAY[d.x])
+          AND p.id COLLATE "C"<(SELECT ?)
+          AND p.id COLLATE "C">=(SELECT ?)
+        ORDER BY p.definition_id,p.id COLLATE "C"
+        LIMIT 5000
+      ) c
+    ) prefix
+    CROSS JOIN LATERAL (
+      (
+        SELECT p.id,p.quorate_moved
+        FROM executions p CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+        WHERE p.quorate_list=k.y
+          AND p.definition_id=ANY(ARRAY[d.x])
+          AND prefix.few
+          AND p.quorate_moved>(SELECT ?)
+          AND p.quorate_moved<(SELECT ?)
+          AND p.id COLLATE "C"<(SELECT ?)
+          AND p.id COLLATE "C">=(SELECT ?)
+        ORDER BY p.definition_id,p.id COLLATE "C"
+        LIMIT 5000
+      )
+      UNION ALL (
+        SELECT p.id,p.quorate_moved
+        FROM executions p CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+        WHERE p.quorate_list=k.y
+          AND p.definition_id=d.x
+          AND NOT prefix.few
+          AND p.quorate_moved>(SELECT ?)
+          AND p.quorate_moved<(SELECT ?)
+          AND p.id COLLATE "C"<(SELECT ?)
+          AND p.id COLLATE "C">=(SELECT ?)
+        ORDER BY p.quorate_moved,p.id COLLATE "C"
+        LIMIT (SELECT ?)
+      )
+    ) e
+  LIMIT (SELECT ?)
+) q;
+
+-- count
+WITH d(x) AS (VALUES ((SELECT ?))),k(y) AS (VALUES ('FAILED'),('FAILED+'))
 SELECT count(*) AS n
 FROM (
   SELECT e.id AS id
@@ -6530,19 +6600,19 @@ FROM (
       FROM (
         SELECT g.value,g.execution_id
         FROM quorate_labels g CROSS JOIN generate_series(1,(SELECT 1)) no_sort
-        WHERE g.name='.edited:'||d.x AND g.value>=k.y||? AND g.value<k.y||';'
+        WHERE g.name='.edited:'||d.x AND g.value>=k.y||(SELECT ?) AND g.value<k.y||';'
         ORDER BY g.value,g.execution_id
       ) g
         CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id COLLATE "C"=g.execution_id OFFSET 0) p
-      WHERE true AND p.definition_id||''=d.x AND p.quorate_list=k.y AND p.quorate_moved<=?
+      WHERE true AND p.definition_id||''=d.x AND p.quorate_list=k.y AND p.quorate_moved<=(SELECT ?)
       ORDER BY g.value,g.execution_id
-      LIMIT ?
+      LIMIT (SELECT ?)
     ) e
-  LIMIT ?
+  LIMIT (SELECT ?)
 ) q;
 
 -- count
-WITH d(x) AS (VALUES (?)),k(y) AS (VALUES (?))
+WITH d(x) AS (VALUES ((SELECT ?))),k(y) AS (VALUES ('FAILED'),('FAILED+'))
 SELECT count(*) AS n
 FROM (
   SELECT e.id AS id
@@ -6553,16 +6623,16 @@ FROM (
       FROM executions p CROSS JOIN generate_series(1,(SELECT 1)) no_sort
       WHERE p.quorate_list=k.y
         AND p.definition_id=d.x
-        AND p.quorate_moved>?
-        AND (p.quorate_moved>=? OR p.commit_token BETWEEN ? AND ?)
+        AND p.quorate_moved>(SELECT ?)
+        AND (p.quorate_moved>=(SELECT ?) OR p.commit_token BETWEEN (SELECT ?) AND (SELECT ?))
       ORDER BY p.quorate_moved,p.id COLLATE "C"
-      LIMIT ?
+      LIMIT (SELECT ?)
     ) e
-  LIMIT ?
+  LIMIT (SELECT ?)
 ) q;
 
 -- count
-WITH d(x) AS (VALUES (?)),k(y) AS (VALUES (?))
+WITH d(x) AS (VALUES ((SELECT ?))),k(y) AS (VALUES ('FAILED'),('FAILED+'))
 SELECT count(*) AS n
 FROM (
   SELECT e.id AS id
@@ -6573,13 +6643,13 @@ FROM (
       FROM executions p CROSS JOIN generate_series(1,(SELECT 1)) no_sort
       WHERE p.quorate_list=k.y AND p.definition_id=ANY(ARRAY[d.x])
       ORDER BY p.definition_id,p.id COLLATE "C"
-      LIMIT ?
+      LIMIT (SELECT ?)
     ) e
-  LIMIT ?
+  LIMIT (SELECT ?)
 ) q;
 
 -- count
-WITH d(x) AS (VALUES (?)),k(y) AS (VALUES (?))
+WITH d(x) AS (VALUES ((SELECT ?))),k(y) AS (VALUES ('FAILED'),('FAILED+'))
 SELECT count(*) AS n
 FROM (
   SELECT e.id AS id
@@ -6588,11 +6658,62 @@ FROM (
     CROSS JOIN LATERAL (
       SELECT p.id,p.quorate_moved
       FROM executions p CROSS JOIN generate_series(1,(SELECT 1)) no_sort
-      WHERE p.quorate_list=k.y AND p.definition_id=d.x AND p.quorate_moved>? AND p.quorate_moved<?
+      WHERE p.quorate_list=k.y AND p.definition_id=d.x AND p.quorate_moved>(SELECT ?) AND p.quorate_moved<(SELECT ?)
       ORDER BY p.quorate_moved,p.id COLLATE "C"
-      LIMIT ?
+      LIMIT (SELECT ?)
     ) e
-  LIMIT ?
+  LIMIT (SELECT ?)
+) q;
+
+-- count
+WITH d(x) AS (VALUES ((SELECT ?))),k(y) AS (VALUES ('PENDING'),('PENDING+'))
+SELECT count(*) AS n
+FROM (
+  SELECT e.id AS id
+  FROM d
+    CROSS JOIN k
+    CROSS JOIN LATERAL (
+      SELECT p.id,p.quorate_moved
+      FROM executions p CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+      WHERE p.quorate_list=k.y AND p.definition_id=ANY(ARRAY[d.x])
+      ORDER BY p.definition_id,p.id COLLATE "C"
+      LIMIT (SELECT ?)
+    ) e
+  LIMIT (SELECT ?)
+) q;
+
+-- count
+WITH d(x) AS (VALUES ((SELECT ?))),k(y) AS (VALUES ('RUNNING'),('RUNNING+'))
+SELECT count(*) AS n
+FROM (
+  SELECT e.id AS id
+  FROM d
+    CROSS JOIN k
+    CROSS JOIN LATERAL (
+      SELECT p.id,p.quorate_moved
+      FROM executions p CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+      WHERE p.quorate_list=k.y AND p.definition_id=ANY(ARRAY[d.x])
+      ORDER BY p.definition_id,p.id COLLATE "C"
+      LIMIT (SELECT ?)
+    ) e
+  LIMIT (SELECT ?)
+) q;
+
+-- count
+WITH d(x) AS (VALUES ((SELECT ?))),k(y) AS (VALUES ('SUSPENDED'),('SUSPENDED+'))
+SELECT count(*) AS n
+FROM (
+  SELECT e.id AS id
+  FROM d
+    CROSS JOIN k
+    CROSS JOIN LATERAL (
+      SELECT p.id,p.quorate_moved
+      FROM executions p CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+      WHERE p.quorate_list=k.y AND p.definition_id=ANY(ARRAY[d.x])
+      ORDER BY p.definition_id,p.id COLLATE "C"
+      LIMIT (SELECT ?)
+    ) e
+  LIMIT (SELECT ?)
 ) q;
 
 -- count calls
@@ -12224,19 +12345,115 @@ SELECT name AS name FROM quorate_permits WHERE definition_id=?1 AND group_id=?2 
 SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
   e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token
 FROM (
+  (
+    SELECT l.name,l.execution_id
+    FROM quorate_labels l CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+    WHERE l.name=ANY(ARRAY[(SELECT ?)]) AND l.value=(SELECT ?)
+    ORDER BY l.name,l.execution_id
+  )
+) l
+  CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id COLLATE "C"=l.execution_id OFFSET 0) e
+WHERE true
+  AND (
+    SELECT o.value
+    FROM quorate_keys o
+    WHERE o.execution_id=l.execution_id
+      AND o.name||''=(
+        SELECT f.name
+        FROM quorate_fields f
+        WHERE f.definition_id=(SELECT ?) AND f.field=(SELECT ?) AND f.ready=1
+        ORDER BY f.is_unique DESC
+        LIMIT 1
+      )
+  ) IN ((SELECT ?))
+  AND e.definition_id=(SELECT ?)
+  AND (
+    SELECT 1
+    FROM quorate_labels t
+    WHERE t.execution_id=l.execution_id
+      AND t.name||''='.expires'
+      AND CASE
+        WHEN t.value BETWEEN '0' AND (SELECT ?)
+          THEN (
+            SELECT CAST(substring(quorate_json(CAST(u.data AS TEXT),'expires_at') FROM '^[0-9]{1,18}') AS bigint)
+            FROM executions u
+            WHERE u.id COLLATE "C"=t.execution_id
+          )<=(SELECT ?)
+        ELSE false
+      END
+  ) IS NULL
+ORDER BY l.name,l.execution_id
+LIMIT (SELECT ?);
+
+-- list
+SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
+  e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token
+FROM (
+  (
+    SELECT l.name,l.execution_id
+    FROM quorate_labels l CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+    WHERE l.name=ANY(ARRAY[(SELECT ?)]) AND l.value=(SELECT ?)
+    ORDER BY l.name,l.execution_id
+  )
+) l
+  CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id COLLATE "C"=l.execution_id OFFSET 0) e
+WHERE true
+ORDER BY l.name,l.execution_id
+LIMIT (SELECT ?);
+
+-- list
+SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
+  e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token
+FROM (
+  (
+    SELECT l.name,l.execution_id
+    FROM quorate_labels l CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+    WHERE l.name=ANY(ARRAY[(SELECT ?)]) AND l.value=(SELECT ?)
+    ORDER BY l.name,l.execution_id
+  )
+) l
+  CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id COLLATE "C"=l.execution_id OFFSET 0) e
+WHERE true AND e.quorate_list IN ((SELECT ?),(SELECT ?))
+ORDER BY l.name,l.execution_id
+LIMIT (SELECT ?);
+
+-- list
+SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
+  e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token
+FROM (
+  (
+    SELECT l.name,l.execution_id
+    FROM quorate_labels l CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+    WHERE l.name=ANY(ARRAY[(SELECT ?)]) AND l.value=(SELECT ?)
+    ORDER BY l.name,l.execution_id
+  )
+) l
+  CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id COLLATE "C"=l.execution_id OFFSET 0) e
+WHERE true AND l.execution_id>(SELECT ?)
+ORDER BY l.name,l.execution_id
+LIMIT (SELECT ?);
+
+-- list
+SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
+  e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token
+FROM (
   SELECT e.id AS id
   FROM (
     (
       SELECT l.name,l.execution_id
       FROM quorate_labels l CROSS JOIN generate_series(1,(SELECT 1)) no_sort
-      WHERE l.name=ANY(ARRAY[?]) AND l.value=?
+      WHERE l.name=ANY(ARRAY[(SELECT ?)]) AND l.value=(SELECT ?)
       ORDER BY l.name DESC,l.execution_id DESC
     )
   ) l
     CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id COLLATE "C"=l.execution_id OFFSET 0) e
-  WHERE true AND e.quorate_list IN (?)
+  WHERE true
+    AND e.quorate_list IN (
+      (SELECT ?),(SELECT ?),(SELECT ?),(SELECT ?),(SELECT ?),(SELECT ?),(SELECT ?),(SELECT ?),(SELECT ?),(SELECT ?),(SELECT ?),
+        (SELECT ?),(SELECT ?),(SELECT ?),(SELECT ?),(SELECT ?)
+    )
   ORDER BY e.quorate_moved DESC,l.execution_id DESC
-  LIMIT ?
+  LIMIT (SELECT ?)
 ) q
   CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
 ORDER BY e.quorate_moved DESC,q.id COLLATE "C" DESC;
@@ -12246,46 +12463,10 @@ SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorat
   e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token
 FROM (
   SELECT e.id AS id
-  FROM (
-    (
-      SELECT l.name,l.execution_id
-      FROM quorate_labels l CROSS JOIN generate_series(1,(SELECT 1)) no_sort
-      WHERE l.name=ANY(ARRAY[?]) AND l.value=?
-      ORDER BY l.name,l.execution_id
-    )
-  ) l
-    CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id COLLATE "C"=l.execution_id OFFSET 0) e
-  WHERE true
-    AND (
-      SELECT o.value
-      FROM quorate_keys o
-      WHERE o.execution_id=l.execution_id
-        AND o.name||''=(
-          SELECT f.name
-          FROM quorate_fields f
-          WHERE f.definition_id=? AND f.field=? AND f.ready=1
-          ORDER BY f.is_unique DESC
-          LIMIT 1
-        )
-    ) IN (?)
-    AND e.definition_id=?
-    AND (
-      SELECT 1
-      FROM quorate_labels t
-      WHERE t.execution_id=l.execution_id
-        AND t.name||''='.expires'
-        AND CASE
-          WHEN t.value BETWEEN '0' AND ?
-            THEN (
-              SELECT CAST(substring(quorate_json(CAST(u.data AS TEXT),'expires_at') FROM '^[0-9]{1,18}') AS bigint)
-              FROM executions u
-              WHERE u.id COLLATE "C"=t.execution_id
-            )<=?
-          ELSE false
-        END
-    ) IS NULL
-  ORDER BY l.name,l.execution_id
-  LIMIT ?
+  FROM executions e
+  WHERE true AND e.id COLLATE "C"<(SELECT ?) AND e.id COLLATE "C">=(SELECT ?)
+  ORDER BY e.id COLLATE "C"
+  LIMIT (SELECT ?)
 ) q
   CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
 ORDER BY q.id COLLATE "C";
@@ -12293,79 +12474,7 @@ ORDER BY q.id COLLATE "C";
 -- list
 SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
   e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token
-FROM (
-  SELECT e.id AS id
-  FROM (
-    (
-      SELECT l.name,l.execution_id
-      FROM quorate_labels l CROSS JOIN generate_series(1,(SELECT 1)) no_sort
-      WHERE l.name=ANY(ARRAY[?]) AND l.value=?
-      ORDER BY l.name,l.execution_id
-    )
-  ) l
-    CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id COLLATE "C"=l.execution_id OFFSET 0) e
-  WHERE true
-  ORDER BY l.name,l.execution_id
-  LIMIT ?
-) q
-  CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
-ORDER BY q.id COLLATE "C";
-
--- list
-SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
-  e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token
-FROM (
-  SELECT e.id AS id
-  FROM (
-    (
-      SELECT l.name,l.execution_id
-      FROM quorate_labels l CROSS JOIN generate_series(1,(SELECT 1)) no_sort
-      WHERE l.name=ANY(ARRAY[?]) AND l.value=?
-      ORDER BY l.name,l.execution_id
-    )
-  ) l
-    CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id COLLATE "C"=l.execution_id OFFSET 0) e
-  WHERE true AND e.quorate_list IN (?)
-  ORDER BY l.name,l.execution_id
-  LIMIT ?
-) q
-  CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
-ORDER BY q.id COLLATE "C";
-
--- list
-SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
-  e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token
-FROM (
-  SELECT e.id AS id
-  FROM (
-    (
-      SELECT l.name,l.execution_id
-      FROM quorate_labels l CROSS JOIN generate_series(1,(SELECT 1)) no_sort
-      WHERE l.name=ANY(ARRAY[?]) AND l.value=?
-      ORDER BY l.name,l.execution_id
-    )
-  ) l
-    CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id COLLATE "C"=l.execution_id OFFSET 0) e
-  WHERE true AND l.execution_id>?
-  ORDER BY l.name,l.execution_id
-  LIMIT ?
-) q
-  CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
-ORDER BY q.id COLLATE "C";
-
--- list
-SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
-  e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token
-FROM (
-  SELECT e.id AS id FROM executions e WHERE true AND e.id COLLATE "C"<? AND e.id COLLATE "C">=? ORDER BY e.id COLLATE "C" LIMIT ?
-) q
-  CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
-ORDER BY q.id COLLATE "C";
-
--- list
-SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
-  e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token
-FROM (SELECT e.id AS id FROM executions e WHERE true ORDER BY e.id COLLATE "C" LIMIT ?) q
+FROM (SELECT e.id AS id FROM executions e WHERE true ORDER BY e.id COLLATE "C" LIMIT (SELECT ?)) q
   CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
 ORDER BY q.id COLLATE "C";
 
@@ -12377,7 +12486,10 @@ WITH RECURSIVE d(x) AS (
   FROM d
   WHERE d.x IS NOT NULL
 ),
-  k(y) AS (VALUES (?))
+  k(y) AS (
+    VALUES ('PENDING'),('PENDING+'),('RUNNING'),('RUNNING+'),('DONE'),('DONE+'),('CANCELLED'),('CANCELLED+'),('SUSPENDED'),
+      ('SUSPENDED+'),('CANCELLING'),('CANCELLING+'),('FAILED'),('FAILED+'),(''),('+')
+  )
 SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
   e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token
 FROM (
@@ -12389,7 +12501,10 @@ FROM (
       FROM (
         SELECT p.id,p.quorate_moved
         FROM executions p CROSS JOIN generate_series(1,(SELECT 1)) no_sort
-        WHERE p.quorate_list=k.y AND p.definition_id=ANY(ARRAY[d.x]) AND p.id COLLATE "C"<? AND p.id COLLATE "C">=?
+        WHERE p.quorate_list=k.y
+          AND p.definition_id=ANY(ARRAY[d.x])
+          AND p.id COLLATE "C"<(SELECT ?)
+          AND p.id COLLATE "C">=(SELECT ?)
         ORDER BY p.definition_id DESC,p.id COLLATE "C" DESC
         LIMIT 5000
       ) c
@@ -12398,20 +12513,28 @@ FROM (
       (
         SELECT p.id,p.quorate_moved
         FROM executions p CROSS JOIN generate_series(1,(SELECT 1)) no_sort
-        WHERE p.quorate_list=k.y AND p.definition_id=ANY(ARRAY[d.x]) AND prefix.few AND p.id COLLATE "C"<? AND p.id COLLATE "C">=?
+        WHERE p.quorate_list=k.y
+          AND p.definition_id=ANY(ARRAY[d.x])
+          AND prefix.few
+          AND p.id COLLATE "C"<(SELECT ?)
+          AND p.id COLLATE "C">=(SELECT ?)
         ORDER BY p.definition_id DESC,p.id COLLATE "C" DESC
         LIMIT 5000
       )
       UNION ALL (
         SELECT p.id,p.quorate_moved
         FROM executions p CROSS JOIN generate_series(1,(SELECT 1)) no_sort
-        WHERE p.quorate_list=k.y AND p.definition_id=d.x AND NOT prefix.few AND p.id COLLATE "C"<? AND p.id COLLATE "C">=?
+        WHERE p.quorate_list=k.y
+          AND p.definition_id=d.x
+          AND NOT prefix.few
+          AND p.id COLLATE "C"<(SELECT ?)
+          AND p.id COLLATE "C">=(SELECT ?)
         ORDER BY p.quorate_moved DESC,p.id COLLATE "C" DESC
-        LIMIT ?
+        LIMIT (SELECT ?)
       )
     ) e
   ORDER BY e.quorate_moved DESC,e.id COLLATE "C" DESC
-  LIMIT ?
+  LIMIT (SELECT ?)
 ) q
   CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
 ORDER BY e.quorate_moved DESC,q.id COLLATE "C" DESC;
@@ -12424,7 +12547,128 @@ WITH RECURSIVE d(x) AS (
   FROM d
   WHERE d.x IS NOT NULL
 ),
-  k(y) AS (VALUES (?))
+  k(y) AS (
+    VALUES ('PENDING'),('PENDING+'),('RUNNING'),('RUNNING+'),('DONE'),('DONE+'),('CANCELLED'),('CANCELLED+'),('SUSPENDED'),
+      ('SUSPENDED+'),('CANCELLING'),('CANCELLING+'),('FAILED'),('FAILED+'),(''),('+')
+  )
+SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
+  e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token
+FROM (
+  SELECT e.id AS id
+  FROM d
+    CROSS JOIN k
+    CROSS JOIN LATERAL (
+      SELECT p.id,p.quorate_moved
+      FROM executions p CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+      WHERE p.quorate_list=k.y
+        AND p.definition_id=d.x
+        AND p.quorate_moved>(SELECT ?)
+        AND (p.quorate_moved>=(SELECT ?) OR p.commit_token BETWEEN (SELECT ?) AND (SELECT ?))
+      ORDER BY p.quorate_moved,p.id COLLATE "C"
+      LIMIT (SELECT ?)
+    ) e
+  ORDER BY e.quorate_moved,e.id COLLATE "C"
+  LIMIT (SELECT ?)
+) q
+  CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
+ORDER BY e.quorate_moved,q.id COLLATE "C";
+
+-- list
+WITH RECURSIVE d(x) AS (
+  SELECT (SELECT n.definition_id FROM executions n WHERE true ORDER BY n.definition_id LIMIT 1)
+  UNION ALL
+  SELECT (SELECT n.definition_id FROM executions n WHERE true AND n.definition_id>d.x ORDER BY n.definition_id LIMIT 1)
+  FROM d
+  WHERE d.x IS NOT NULL
+),
+  k(y) AS (
+    VALUES ('PENDING'),('PENDING+'),('RUNNING'),('RUNNING+'),('DONE'),('DONE+'),('CANCELLED'),('CANCELLED+'),('SUSPENDED'),
+      ('SUSPENDED+'),('CANCELLING'),('CANCELLING+'),('FAILED'),('FAILED+'),(''),('+')
+  )
+SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
+  e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token
+FROM (
+  SELECT e.id AS id
+  FROM d
+    CROSS JOIN k
+    CROSS JOIN LATERAL (
+      SELECT p.id,p.quorate_moved
+      FROM executions p CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+      WHERE p.quorate_list=k.y AND p.definition_id=d.x
+      ORDER BY p.quorate_moved DESC,p.id COLLATE "C" DESC
+      LIMIT (SELECT ?)
+    ) e
+  ORDER BY e.quorate_moved DESC,e.id COLLATE "C" DESC
+  LIMIT (SELECT ?)
+) q
+  CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
+ORDER BY e.quorate_moved DESC,q.id COLLATE "C" DESC;
+
+-- list
+WITH RECURSIVE d(x) AS (
+  SELECT (SELECT n.definition_id FROM executions n WHERE true ORDER BY n.definition_id LIMIT 1)
+  UNION ALL
+  SELECT (SELECT n.definition_id FROM executions n WHERE true AND n.definition_id>d.x ORDER BY n.definition_id LIMIT 1)
+  FROM d
+  WHERE d.x IS NOT NULL
+),
+  k(y) AS (VALUES ('CANCELLED'),('CANCELLED+'),('SUSPENDED'),('SUSPENDED+'),('FAILED'),('FAILED+'))
+SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
+  e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token
+FROM (
+  SELECT e.id AS id
+  FROM d
+    CROSS JOIN k
+    CROSS JOIN LATERAL (
+      SELECT p.id,p.quorate_moved
+      FROM executions p CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+      WHERE p.quorate_list=k.y AND p.definition_id=ANY(ARRAY[d.x])
+      ORDER BY p.definition_id,p.id COLLATE "C"
+      LIMIT (SELECT ?)
+    ) e
+  ORDER BY e.id COLLATE "C"
+  LIMIT (SELECT ?)
+) q
+  CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
+ORDER BY q.id COLLATE "C";
+
+-- list
+WITH RECURSIVE d(x) AS (
+  SELECT (SELECT n.definition_id FROM executions n WHERE true ORDER BY n.definition_id LIMIT 1)
+  UNION ALL
+  SELECT (SELECT n.definition_id FROM executions n WHERE true AND n.definition_id>d.x ORDER BY n.definition_id LIMIT 1)
+  FROM d
+  WHERE d.x IS NOT NULL
+),
+  k(y) AS (VALUES ('CANCELLED'),('CANCELLED+'),('SUSPENDED'),('SUSPENDED+'),('FAILED'),('FAILED+'))
+SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
+  e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token
+FROM (
+  SELECT e.id AS id
+  FROM d
+    CROSS JOIN k
+    CROSS JOIN LATERAL (
+      SELECT p.id,p.quorate_moved
+      FROM executions p CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+      WHERE p.quorate_list=k.y AND p.definition_id=ANY(ARRAY[d.x]) AND p.id COLLATE "C">(SELECT ?)
+      ORDER BY p.definition_id,p.id COLLATE "C"
+      LIMIT (SELECT ?)
+    ) e
+  ORDER BY e.id COLLATE "C"
+  LIMIT (SELECT ?)
+) q
+  CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
+ORDER BY q.id COLLATE "C";
+
+-- list
+WITH RECURSIVE d(x) AS (
+  SELECT (SELECT n.definition_id FROM executions n WHERE true ORDER BY n.definition_id LIMIT 1)
+  UNION ALL
+  SELECT (SELECT n.definition_id FROM executions n WHERE true AND n.definition_id>d.x ORDER BY n.definition_id LIMIT 1)
+  FROM d
+  WHERE d.x IS NOT NULL
+),
+  k(y) AS (VALUES ('DONE'),('DONE+'),('CANCELLED'),('CANCELLED+'),('FAILED'),('FAILED+'))
 SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
   e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token
 FROM (
@@ -12436,7 +12680,10 @@ FROM (
       FROM (
         SELECT p.id,p.quorate_moved
         FROM executions p CROSS JOIN generate_series(1,(SELECT 1)) no_sort
-        WHERE p.quorate_list=k.y AND p.definition_id=ANY(ARRAY[d.x]) AND p.id COLLATE "C"<? AND p.id COLLATE "C">=?
+        WHERE p.quorate_list=k.y
+          AND p.definition_id=ANY(ARRAY[d.x])
+          AND p.id COLLATE "C"<(SELECT ?)
+          AND p.id COLLATE "C">=(SELECT ?)
         ORDER BY p.definition_id,p.id COLLATE "C"
         LIMIT 5000
       ) c
@@ -12448,10 +12695,10 @@ FROM (
         WHERE p.quorate_list=k.y
           AND p.definition_id=ANY(ARRAY[d.x])
           AND prefix.few
-          AND p.quorate_moved>?
-          AND p.quorate_moved<?
-          AND p.id COLLATE "C"<?
-          AND p.id COLLATE "C">=?
+          AND p.quorate_moved>(SELECT ?)
+          AND p.quorate_moved<(SELECT ?)
+          AND p.id COLLATE "C"<(SELECT ?)
+          AND p.id COLLATE "C">=(SELECT ?)
         ORDER BY p.definition_id,p.id COLLATE "C"
         LIMIT 5000
       )
@@ -12461,16 +12708,16 @@ FROM (
         WHERE p.quorate_list=k.y
           AND p.definition_id=d.x
           AND NOT prefix.few
-          AND p.quorate_moved>?
-          AND p.quorate_moved<?
-          AND p.id COLLATE "C"<?
-          AND p.id COLLATE "C">=?
+          AND p.quorate_moved>(SELECT ?)
+          AND p.quorate_moved<(SELECT ?)
+          AND p.id COLLATE "C"<(SELECT ?)
+          AND p.id COLLATE "C">=(SELECT ?)
         ORDER BY p.quorate_moved,p.id COLLATE "C"
-        LIMIT ?
+        LIMIT (SELECT ?)
       )
     ) e
   ORDER BY e.quorate_moved,e.id COLLATE "C"
-  LIMIT ?
+  LIMIT (SELECT ?)
 ) q
   CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
 ORDER BY e.quorate_moved,q.id COLLATE "C";
@@ -12483,7 +12730,7 @@ WITH RECURSIVE d(x) AS (
   FROM d
   WHERE d.x IS NOT NULL
 ),
-  k(y) AS (VALUES (?))
+  k(y) AS (VALUES ('DONE'),('DONE+'),('CANCELLED'),('CANCELLED+'),('FAILED'),('FAILED+'))
 SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
   e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token
 FROM (
@@ -12493,15 +12740,12 @@ FROM (
     CROSS JOIN LATERAL (
       SELECT p.id,p.quorate_moved
       FROM executions p CROSS JOIN generate_series(1,(SELECT 1)) no_sort
-      WHERE p.quorate_list=k.y
-        AND p.definition_id=d.x
-        AND p.quorate_moved>?
-        AND (p.quorate_moved>=? OR p.commit_token BETWEEN ? AND ?)
+      WHERE p.quorate_list=k.y AND p.definition_id=d.x AND p.quorate_moved>(SELECT ?) AND p.quorate_moved<(SELECT ?)
       ORDER BY p.quorate_moved,p.id COLLATE "C"
-      LIMIT ?
+      LIMIT (SELECT ?)
     ) e
   ORDER BY e.quorate_moved,e.id COLLATE "C"
-  LIMIT ?
+  LIMIT (SELECT ?)
 ) q
   CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
 ORDER BY e.quorate_moved,q.id COLLATE "C";
@@ -12514,29 +12758,46 @@ WITH RECURSIVE d(x) AS (
   FROM d
   WHERE d.x IS NOT NULL
 ),
-  k(y) AS (VALUES (?))
+  k(y) AS (VALUES ('DONE'),('DONE+'),('CANCELLED'),('CANCELLED+'),('FAILED'),('FAILED+'))
 SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
-  e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token
+  e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token,
+  (
+    SELECT CAST(substr(t.value,length(t.value)-17) AS BIGINT)
+    FROM quorate_labels t
+    WHERE t.execution_id=e.id COLLATE "C" AND t.name||''='.edited:'||e.definition_id
+  ) AS edited
 FROM (
   SELECT e.id AS id
   FROM d
     CROSS JOIN k
     CROSS JOIN LATERAL (
-      SELECT p.id,p.quorate_moved
-      FROM executions p CROSS JOIN generate_series(1,(SELECT 1)) no_sort
-      WHERE p.quorate_list=k.y
-        AND p.definition_id=d.x
-        AND p.quorate_moved>?
-        AND p.quorate_moved<?
-        AND (p.quorate_moved<? OR p.commit_token<?)
-      ORDER BY p.quorate_moved,p.id COLLATE "C"
-      LIMIT ?
+      SELECT p.id,p.definition_id
+      FROM (
+        SELECT g.value,g.execution_id
+        FROM quorate_labels g CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+        WHERE g.name='.edited:'||d.x AND g.value>=k.y||(SELECT ?) AND g.value<k.y||';'
+        ORDER BY g.value,g.execution_id
+      ) g
+        CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id COLLATE "C"=g.execution_id OFFSET 0) p
+      WHERE true AND p.definition_id||''=d.x AND p.quorate_list=k.y AND p.quorate_moved<=(SELECT ?)
+      ORDER BY g.value,g.execution_id
+      LIMIT (SELECT ?)
     ) e
-  ORDER BY e.quorate_moved,e.id COLLATE "C"
-  LIMIT ?
+  ORDER BY (
+    SELECT CAST(substr(t.value,length(t.value)-17) AS BIGINT)
+    FROM quorate_labels t
+    WHERE t.execution_id=e.id COLLATE "C" AND t.name||''='.edited:'||e.definition_id
+  ),
+    e.id COLLATE "C"
+  LIMIT (SELECT ?)
 ) q
   CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
-ORDER BY e.quorate_moved,q.id COLLATE "C";
+ORDER BY (
+  SELECT CAST(substr(t.value,length(t.value)-17) AS BIGINT)
+  FROM quorate_labels t
+  WHERE t.execution_id=e.id COLLATE "C" AND t.name||''='.edited:'||e.definition_id
+),
+  q.id COLLATE "C";
 
 -- list
 WITH RECURSIVE d(x) AS (
@@ -12546,7 +12807,7 @@ WITH RECURSIVE d(x) AS (
   FROM d
   WHERE d.x IS NOT NULL
 ),
-  k(y) AS (VALUES (?))
+  k(y) AS (VALUES ('FAILED'),('FAILED+'))
 SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
   e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token
 FROM (
@@ -12558,10 +12819,10 @@ FROM (
       FROM executions p CROSS JOIN generate_series(1,(SELECT 1)) no_sort
       WHERE p.quorate_list=k.y AND p.definition_id=ANY(ARRAY[d.x])
       ORDER BY p.definition_id,p.id COLLATE "C"
-      LIMIT ?
+      LIMIT (SELECT ?)
     ) e
   ORDER BY e.id COLLATE "C"
-  LIMIT ?
+  LIMIT (SELECT ?)
 ) q
   CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
 ORDER BY q.id COLLATE "C";
@@ -12574,7 +12835,7 @@ WITH RECURSIVE d(x) AS (
   FROM d
   WHERE d.x IS NOT NULL
 ),
-  k(y) AS (VALUES (?))
+  k(y) AS (VALUES ('PENDING'),('PENDING+'),('RUNNING'),('RUNNING+'),('SUSPENDED'),('SUSPENDED+'),('CANCELLING'),('CANCELLING+'))
 SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
   e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token
 FROM (
@@ -12584,12 +12845,44 @@ FROM (
     CROSS JOIN LATERAL (
       SELECT p.id,p.quorate_moved
       FROM executions p CROSS JOIN generate_series(1,(SELECT 1)) no_sort
-      WHERE p.quorate_list=k.y AND p.definition_id=ANY(ARRAY[d.x]) AND p.id COLLATE "C">?
+      WHERE p.quorate_list=k.y
+        AND p.definition_id=d.x
+        AND p.quorate_moved>(SELECT ?)
+        AND p.quorate_moved<(SELECT ?)
+        AND (p.quorate_moved<(SELECT ?) OR p.commit_token<(SELECT ?))
+      ORDER BY p.quorate_moved,p.id COLLATE "C"
+      LIMIT (SELECT ?)
+    ) e
+  ORDER BY e.quorate_moved,e.id COLLATE "C"
+  LIMIT (SELECT ?)
+) q
+  CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
+ORDER BY e.quorate_moved,q.id COLLATE "C";
+
+-- list
+WITH RECURSIVE d(x) AS (
+  SELECT (SELECT n.definition_id FROM executions n WHERE true ORDER BY n.definition_id LIMIT 1)
+  UNION ALL
+  SELECT (SELECT n.definition_id FROM executions n WHERE true AND n.definition_id>d.x ORDER BY n.definition_id LIMIT 1)
+  FROM d
+  WHERE d.x IS NOT NULL
+),
+  k(y) AS (VALUES ('PENDING'),('RUNNING'),('DONE'),('CANCELLED'),('SUSPENDED'),('CANCELLING'),('FAILED'),(''))
+SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
+  e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token
+FROM (
+  SELECT e.id AS id
+  FROM d
+    CROSS JOIN k
+    CROSS JOIN LATERAL (
+      SELECT p.id,p.quorate_moved
+      FROM executions p CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+      WHERE p.quorate_list=k.y AND p.definition_id=ANY(ARRAY[d.x])
       ORDER BY p.definition_id,p.id COLLATE "C"
-      LIMIT ?
+      LIMIT (SELECT ?)
     ) e
   ORDER BY e.id COLLATE "C"
-  LIMIT ?
+  LIMIT (SELECT ?)
 ) q
   CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
 ORDER BY q.id COLLATE "C";
@@ -12602,7 +12895,57 @@ WITH RECURSIVE d(x) AS (
   FROM d
   WHERE d.x IS NOT NULL
 ),
-  k(y) AS (VALUES (?))
+  k(y) AS (VALUES ('SUSPENDED'),('SUSPENDED+'))
+SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
+  e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token
+FROM (
+  SELECT e.id AS id
+  FROM d
+    CROSS JOIN k
+    CROSS JOIN LATERAL (
+      SELECT p.id,p.quorate_moved
+      FROM executions p CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+      WHERE p.quorate_list=k.y AND p.definition_id=ANY(ARRAY[d.x])
+      ORDER BY p.definition_id,p.id COLLATE "C"
+      LIMIT (SELECT ?)
+    ) e
+  ORDER BY e.id COLLATE "C"
+  LIMIT (SELECT ?)
+) q
+  CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
+ORDER BY q.id COLLATE "C";
+
+-- list
+WITH d(x) AS (VALUES ((SELECT ?))),
+  k(y) AS (
+    VALUES ('PENDING'),('PENDING+'),('RUNNING'),('RUNNING+'),('DONE'),('DONE+'),('CANCELLED'),('CANCELLED+'),('SUSPENDED'),
+      ('SUSPENDED+'),('CANCELLING'),('CANCELLING+'),('FAILED'),('FAILED+'),(''),('+')
+  )
+SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
+  e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token
+FROM (
+  SELECT e.id AS id
+  FROM d
+    CROSS JOIN k
+    CROSS JOIN LATERAL (
+      SELECT p.id,p.quorate_moved
+      FROM executions p CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+      WHERE p.quorate_list=k.y AND p.definition_id=ANY(ARRAY[d.x])
+      ORDER BY p.definition_id,p.id COLLATE "C"
+      LIMIT (SELECT ?)
+    ) e
+  ORDER BY e.id COLLATE "C"
+  LIMIT (SELECT ?)
+) q
+  CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
+ORDER BY q.id COLLATE "C";
+
+-- list
+WITH d(x) AS (VALUES ((SELECT ?))),
+  k(y) AS (
+    VALUES ('PENDING'),('PENDING+'),('RUNNING'),('RUNNING+'),('DONE'),('DONE+'),('CANCELLED'),('CANCELLED+'),('SUSPENDED'),
+      ('SUSPENDED+'),('CANCELLING'),('CANCELLING+'),('FAILED'),('FAILED+'),(''),('+')
+  )
 SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
   e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token
 FROM (
@@ -12614,23 +12957,16 @@ FROM (
       FROM executions p CROSS JOIN generate_series(1,(SELECT 1)) no_sort
       WHERE p.quorate_list=k.y AND p.definition_id=d.x
       ORDER BY p.quorate_moved DESC,p.id COLLATE "C" DESC
-      LIMIT ?
+      LIMIT (SELECT ?)
     ) e
   ORDER BY e.quorate_moved DESC,e.id COLLATE "C" DESC
-  LIMIT ?
+  LIMIT (SELECT ?)
 ) q
   CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
 ORDER BY e.quorate_moved DESC,q.id COLLATE "C" DESC;
 
 -- list
-WITH RECURSIVE d(x) AS (
-  SELECT (SELECT n.definition_id FROM executions n WHERE true ORDER BY n.definition_id LIMIT 1)
-  UNION ALL
-  SELECT (SELECT n.definition_id FROM executions n WHERE true AND n.definition_id>d.x ORDER BY n.definition_id LIMIT 1)
-  FROM d
-  WHERE d.x IS NOT NULL
-),
-  k(y) AS (VALUES (?))
+WITH d(x) AS (VALUES ((SELECT ?))),k(y) AS (VALUES ('DONE'),('DONE+'))
 SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
   e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token
 FROM (
@@ -12640,25 +12976,87 @@ FROM (
     CROSS JOIN LATERAL (
       SELECT p.id,p.quorate_moved
       FROM executions p CROSS JOIN generate_series(1,(SELECT 1)) no_sort
-      WHERE p.quorate_list=k.y AND p.definition_id=d.x AND p.quorate_moved>? AND p.quorate_moved<?
+      WHERE p.quorate_list=k.y AND p.definition_id=ANY(ARRAY[d.x])
+      ORDER BY p.definition_id,p.id COLLATE "C"
+      LIMIT (SELECT ?)
+    ) e
+  ORDER BY e.id COLLATE "C"
+  LIMIT (SELECT ?)
+) q
+  CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
+ORDER BY q.id COLLATE "C";
+
+-- list
+WITH d(x) AS (VALUES ((SELECT ?))),k(y) AS (VALUES ('DONE'),('DONE+'))
+SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
+  e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token
+FROM (
+  SELECT e.id AS id
+  FROM d
+    CROSS JOIN k
+    CROSS JOIN LATERAL (
+      SELECT p.id,p.quorate_moved
+      FROM executions p CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+      WHERE p.quorate_list=k.y AND p.definition_id=d.x AND p.quorate_moved>(SELECT ?) AND p.quorate_moved<(SELECT ?)
       ORDER BY p.quorate_moved,p.id COLLATE "C"
-      LIMIT ?
+      LIMIT (SELECT ?)
     ) e
   ORDER BY e.quorate_moved,e.id COLLATE "C"
-  LIMIT ?
+  LIMIT (SELECT ?)
 ) q
   CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
 ORDER BY e.quorate_moved,q.id COLLATE "C";
 
 -- list
-WITH RECURSIVE d(x) AS (
-  SELECT (SELECT n.definition_id FROM executions n WHERE true ORDER BY n.definition_id LIMIT 1)
-  UNION ALL
-  SELECT (SELECT n.definition_id FROM executions n WHERE true AND n.definition_id>d.x ORDER BY n.definition_id LIMIT 1)
+WITH d(x) AS (VALUES ((SELECT ?))),k(y) AS (VALUES ('FAILED'),('FAILED+'))
+SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
+  e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token
+FROM (
+  SELECT e.id AS id
   FROM d
-  WHERE d.x IS NOT NULL
-),
-  k(y) AS (VALUES (?))
+    CROSS JOIN k
+    CROSS JOIN LATERAL (
+      SELECT p.id,p.quorate_moved
+      FROM executions p CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+      WHERE p.quorate_list=k.y
+        AND p.definition_id=d.x
+        AND p.quorate_moved>(SELECT ?)
+        AND (p.quorate_moved>=(SELECT ?) OR p.commit_token BETWEEN (SELECT ?) AND (SELECT ?))
+      ORDER BY p.quorate_moved DESC,p.id COLLATE "C" DESC
+      LIMIT (SELECT ?)
+    ) e
+  ORDER BY e.quorate_moved DESC,e.id COLLATE "C" DESC
+  LIMIT (SELECT ?)
+) q
+  CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
+ORDER BY e.quorate_moved DESC,q.id COLLATE "C" DESC;
+
+-- list
+WITH d(x) AS (VALUES ((SELECT ?))),k(y) AS (VALUES ('FAILED'),('FAILED+'))
+SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
+  e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token
+FROM (
+  SELECT e.id AS id
+  FROM d
+    CROSS JOIN k
+    CROSS JOIN LATERAL (
+      SELECT p.id,p.quorate_moved
+      FROM executions p CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+      WHERE p.quorate_list=k.y
+        AND p.definition_id=d.x
+        AND p.quorate_moved>(SELECT ?)
+        AND (p.quorate_moved>=(SELECT ?) OR p.commit_token BETWEEN (SELECT ?) AND (SELECT ?))
+      ORDER BY p.quorate_moved,p.id COLLATE "C"
+      LIMIT (SELECT ?)
+    ) e
+  ORDER BY e.quorate_moved,e.id COLLATE "C"
+  LIMIT (SELECT ?)
+) q
+  CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
+ORDER BY e.quorate_moved,q.id COLLATE "C";
+
+-- list
+WITH d(x) AS (VALUES ((SELECT ?))),k(y) AS (VALUES ('FAILED'),('FAILED+'))
 SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
   e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token,
   (
@@ -12675,13 +13073,13 @@ FROM (
       FROM (
         SELECT g.value,g.execution_id
         FROM quorate_labels g CROSS JOIN generate_series(1,(SELECT 1)) no_sort
-        WHERE g.name='.edited:'||d.x AND g.value>=k.y||? AND g.value<k.y||';'
+        WHERE g.name='.edited:'||d.x AND (g.value,g.execution_id)>(k.y||(SELECT ?),(SELECT ?)) AND g.value<k.y||';'
         ORDER BY g.value,g.execution_id
       ) g
         CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id COLLATE "C"=g.execution_id OFFSET 0) p
-      WHERE true AND p.definition_id||''=d.x AND p.quorate_list=k.y AND p.quorate_moved<=?
+      WHERE true AND p.definition_id||''=d.x AND p.quorate_list=k.y AND p.quorate_moved<=(SELECT ?)
       ORDER BY g.value,g.execution_id
-      LIMIT ?
+      LIMIT (SELECT ?)
     ) e
   ORDER BY (
     SELECT CAST(substr(t.value,length(t.value)-17) AS BIGINT)
@@ -12689,7 +13087,7 @@ FROM (
     WHERE t.execution_id=e.id COLLATE "C" AND t.name||''='.edited:'||e.definition_id
   ),
     e.id COLLATE "C"
-  LIMIT ?
+  LIMIT (SELECT ?)
 ) q
   CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
 ORDER BY (
@@ -12700,31 +13098,133 @@ ORDER BY (
   q.id COLLATE "C";
 
 -- list
-WITH d(x) AS (VALUES (?)),k(y) AS (VALUES (?))
+WITH d(x) AS (VALUES ((SELECT ?))),k(y) AS (VALUES ('FAILED'),('FAILED+'))
 SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
-  e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token
+  e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token,
+  (
+    SELECT CAST(substr(t.value,length(t.value)-17) AS BIGINT)
+    FROM quorate_labels t
+    WHERE t.execution_id=e.id COLLATE "C" AND t.name||''='.edited:'||e.definition_id
+  ) AS edited
 FROM (
   SELECT e.id AS id
   FROM d
     CROSS JOIN k
     CROSS JOIN LATERAL (
-      SELECT p.id,p.quorate_moved
-      FROM executions p CROSS JOIN generate_series(1,(SELECT 1)) no_sort
-      WHERE p.quorate_list=k.y
-        AND p.definition_id=d.x
-        AND p.quorate_moved>?
-        AND (p.quorate_moved>=? OR p.commit_token BETWEEN ? AND ?)
-      ORDER BY p.quorate_moved DESC,p.id COLLATE "C" DESC
-      LIMIT ?
+      SELECT p.id,p.definition_id
+      FROM (
+        SELECT g.value,g.execution_id
+        FROM quorate_labels g CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+        WHERE g.name='.edited:'||d.x AND g.value>=k.y||(SELECT ?) AND (g.value,g.execution_id)<(k.y||(SELECT ?),(SELECT ?))
+        ORDER BY g.value DESC,g.execution_id DESC
+      ) g
+        CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id COLLATE "C"=g.execution_id OFFSET 0) p
+      WHERE true AND p.definition_id||''=d.x AND p.quorate_list=k.y AND p.quorate_moved<=(SELECT ?)
+      ORDER BY g.value DESC,g.execution_id DESC
+      LIMIT (SELECT ?)
     ) e
-  ORDER BY e.quorate_moved DESC,e.id COLLATE "C" DESC
-  LIMIT ?
+  ORDER BY (
+    SELECT CAST(substr(t.value,length(t.value)-17) AS BIGINT)
+    FROM quorate_labels t
+    WHERE t.execution_id=e.id COLLATE "C" AND t.name||''='.edited:'||e.definition_id
+  ) DESC,
+    e.id COLLATE "C" DESC
+  LIMIT (SELECT ?)
 ) q
   CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
-ORDER BY e.quorate_moved DESC,q.id COLLATE "C" DESC;
+ORDER BY (
+  SELECT CAST(substr(t.value,length(t.value)-17) AS BIGINT)
+  FROM quorate_labels t
+  WHERE t.execution_id=e.id COLLATE "C" AND t.name||''='.edited:'||e.definition_id
+) DESC,
+  q.id COLLATE "C" DESC;
 
 -- list
-WITH d(x) AS (VALUES (?)),k(y) AS (VALUES (?))
+WITH d(x) AS (VALUES ((SELECT ?))),k(y) AS (VALUES ('FAILED'),('FAILED+'))
+SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
+  e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token,
+  (
+    SELECT CAST(substr(t.value,length(t.value)-17) AS BIGINT)
+    FROM quorate_labels t
+    WHERE t.execution_id=e.id COLLATE "C" AND t.name||''='.edited:'||e.definition_id
+  ) AS edited
+FROM (
+  SELECT e.id AS id
+  FROM d
+    CROSS JOIN k
+    CROSS JOIN LATERAL (
+      SELECT p.id,p.definition_id
+      FROM (
+        SELECT g.value,g.execution_id
+        FROM quorate_labels g CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+        WHERE g.name='.edited:'||d.x AND g.value>=k.y||(SELECT ?) AND g.value<k.y||';'
+        ORDER BY g.value DESC,g.execution_id DESC
+      ) g
+        CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id COLLATE "C"=g.execution_id OFFSET 0) p
+      WHERE true AND p.definition_id||''=d.x AND p.quorate_list=k.y AND p.quorate_moved<=(SELECT ?)
+      ORDER BY g.value DESC,g.execution_id DESC
+      LIMIT (SELECT ?)
+    ) e
+  ORDER BY (
+    SELECT CAST(substr(t.value,length(t.value)-17) AS BIGINT)
+    FROM quorate_labels t
+    WHERE t.execution_id=e.id COLLATE "C" AND t.name||''='.edited:'||e.definition_id
+  ) DESC,
+    e.id COLLATE "C" DESC
+  LIMIT (SELECT ?)
+) q
+  CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
+ORDER BY (
+  SELECT CAST(substr(t.value,length(t.value)-17) AS BIGINT)
+  FROM quorate_labels t
+  WHERE t.execution_id=e.id COLLATE "C" AND t.name||''='.edited:'||e.definition_id
+) DESC,
+  q.id COLLATE "C" DESC;
+
+-- list
+WITH d(x) AS (VALUES ((SELECT ?))),k(y) AS (VALUES ('FAILED'),('FAILED+'))
+SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
+  e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token,
+  (
+    SELECT CAST(substr(t.value,length(t.value)-17) AS BIGINT)
+    FROM quorate_labels t
+    WHERE t.execution_id=e.id COLLATE "C" AND t.name||''='.edited:'||e.definition_id
+  ) AS edited
+FROM (
+  SELECT e.id AS id
+  FROM d
+    CROSS JOIN k
+    CROSS JOIN LATERAL (
+      SELECT p.id,p.definition_id
+      FROM (
+        SELECT g.value,g.execution_id
+        FROM quorate_labels g CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+        WHERE g.name='.edited:'||d.x AND g.value>=k.y||(SELECT ?) AND g.value<k.y||';'
+        ORDER BY g.value,g.execution_id
+      ) g
+        CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id COLLATE "C"=g.execution_id OFFSET 0) p
+      WHERE true AND p.definition_id||''=d.x AND p.quorate_list=k.y AND p.quorate_moved<=(SELECT ?)
+      ORDER BY g.value,g.execution_id
+      LIMIT (SELECT ?)
+    ) e
+  ORDER BY (
+    SELECT CAST(substr(t.value,length(t.value)-17) AS BIGINT)
+    FROM quorate_labels t
+    WHERE t.execution_id=e.id COLLATE "C" AND t.name||''='.edited:'||e.definition_id
+  ),
+    e.id COLLATE "C"
+  LIMIT (SELECT ?)
+) q
+  CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
+ORDER BY (
+  SELECT CAST(substr(t.value,length(t.value)-17) AS BIGINT)
+  FROM quorate_labels t
+  WHERE t.execution_id=e.id COLLATE "C" AND t.name||''='.edited:'||e.definition_id
+),
+  q.id COLLATE "C";
+
+-- list
+WITH d(x) AS (VALUES ((SELECT ?))),k(y) AS (VALUES ('RUNNING'),('RUNNING+'))
 SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
   e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token
 FROM (
@@ -12736,19 +13236,19 @@ FROM (
       FROM executions p CROSS JOIN generate_series(1,(SELECT 1)) no_sort
       WHERE p.quorate_list=k.y
         AND p.definition_id=d.x
-        AND p.quorate_moved>?
-        AND (p.quorate_moved>=? OR p.commit_token BETWEEN ? AND ?)
+        AND p.quorate_moved>(SELECT ?)
+        AND (p.quorate_moved>=(SELECT ?) OR p.commit_token BETWEEN (SELECT ?) AND (SELECT ?))
       ORDER BY p.quorate_moved,p.id COLLATE "C"
-      LIMIT ?
+      LIMIT (SELECT ?)
     ) e
   ORDER BY e.quorate_moved,e.id COLLATE "C"
-  LIMIT ?
+  LIMIT (SELECT ?)
 ) q
   CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
 ORDER BY e.quorate_moved,q.id COLLATE "C";
 
 -- list
-WITH d(x) AS (VALUES (?)),k(y) AS (VALUES (?))
+WITH d(x) AS (VALUES ((SELECT ?))),k(y) AS (VALUES ('RUNNING'),('RUNNING+'))
 SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
   e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token
 FROM (
@@ -12760,37 +13260,16 @@ FROM (
       FROM executions p CROSS JOIN generate_series(1,(SELECT 1)) no_sort
       WHERE p.quorate_list=k.y AND p.definition_id=ANY(ARRAY[d.x])
       ORDER BY p.definition_id,p.id COLLATE "C"
-      LIMIT ?
+      LIMIT (SELECT ?)
     ) e
   ORDER BY e.id COLLATE "C"
-  LIMIT ?
+  LIMIT (SELECT ?)
 ) q
   CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
 ORDER BY q.id COLLATE "C";
 
 -- list
-WITH d(x) AS (VALUES (?)),k(y) AS (VALUES (?))
-SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
-  e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token
-FROM (
-  SELECT e.id AS id
-  FROM d
-    CROSS JOIN k
-    CROSS JOIN LATERAL (
-      SELECT p.id,p.quorate_moved
-      FROM executions p CROSS JOIN generate_series(1,(SELECT 1)) no_sort
-      WHERE p.quorate_list=k.y AND p.definition_id=ANY(ARRAY[d.x]) AND p.id COLLATE "C">?
-      ORDER BY p.definition_id,p.id COLLATE "C"
-      LIMIT ?
-    ) e
-  ORDER BY e.id COLLATE "C"
-  LIMIT ?
-) q
-  CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
-ORDER BY q.id COLLATE "C";
-
--- list
-WITH d(x) AS (VALUES (?)),k(y) AS (VALUES (?))
+WITH d(x) AS (VALUES ((SELECT ?))),k(y) AS (VALUES ('RUNNING'),('RUNNING+'))
 SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
   e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token
 FROM (
@@ -12802,16 +13281,16 @@ FROM (
       FROM executions p CROSS JOIN generate_series(1,(SELECT 1)) no_sort
       WHERE p.quorate_list=k.y AND p.definition_id=d.x
       ORDER BY p.quorate_moved DESC,p.id COLLATE "C" DESC
-      LIMIT ?
+      LIMIT (SELECT ?)
     ) e
   ORDER BY e.quorate_moved DESC,e.id COLLATE "C" DESC
-  LIMIT ?
+  LIMIT (SELECT ?)
 ) q
   CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
 ORDER BY e.quorate_moved DESC,q.id COLLATE "C" DESC;
 
 -- list
-WITH d(x) AS (VALUES (?)),k(y) AS (VALUES (?))
+WITH d(x) AS (VALUES ((SELECT ?))),k(y) AS (VALUES ('RUNNING'),('RUNNING+'),('SUSPENDED'),('SUSPENDED+'))
 SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
   e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token
 FROM (
@@ -12821,375 +13300,41 @@ FROM (
     CROSS JOIN LATERAL (
       SELECT p.id,p.quorate_moved
       FROM executions p CROSS JOIN generate_series(1,(SELECT 1)) no_sort
-      WHERE p.quorate_list=k.y AND p.definition_id=d.x AND p.quorate_moved>? AND p.quorate_moved<?
-      ORDER BY p.quorate_moved,p.id COLLATE "C"
-      LIMIT ?
+      WHERE p.quorate_list=k.y AND p.definition_id=ANY(ARRAY[d.x])
+      ORDER BY p.definition_id,p.id COLLATE "C"
+      LIMIT (SELECT ?)
     ) e
-  ORDER BY e.quorate_moved,e.id COLLATE "C"
-  LIMIT ?
-) q
-  CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
-ORDER BY e.quorate_moved,q.id COLLATE "C";
-
--- list
-WITH d(x) AS (VALUES (?)),k(y) AS (VALUES (?))
-SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
-  e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token,
-  (
-    SELECT CAST(substr(t.value,length(t.value)-17) AS BIGINT)
-    FROM quorate_labels t
-    WHERE t.execution_id=e.id COLLATE "C" AND t.name||''='.edited:'||e.definition_id
-  ) AS edited
-FROM (
-  SELECT e.id AS id
-  FROM d
-    CROSS JOIN k
-    CROSS JOIN LATERAL (
-      SELECT p.id,p.definition_id
-      FROM (
-        SELECT g.value,g.execution_id
-        FROM quorate_labels g CROSS JOIN generate_series(1,(SELECT 1)) no_sort
-        WHERE g.name='.edited:'||d.x AND (g.value,g.execution_id)>(k.y||?,?) AND g.value<k.y||';'
-        ORDER BY g.value,g.execution_id
-      ) g
-        CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id COLLATE "C"=g.execution_id OFFSET 0) p
-      WHERE true AND p.definition_id||''=d.x AND p.quorate_list=k.y AND p.quorate_moved<=?
-      ORDER BY g.value,g.execution_id
-      LIMIT ?
-    ) e
-  ORDER BY (
-    SELECT CAST(substr(t.value,length(t.value)-17) AS BIGINT)
-    FROM quorate_labels t
-    WHERE t.execution_id=e.id COLLATE "C" AND t.name||''='.edited:'||e.definition_id
-  ),
-    e.id COLLATE "C"
-  LIMIT ?
-) q
-  CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
-ORDER BY (
-  SELECT CAST(substr(t.value,length(t.value)-17) AS BIGINT)
-  FROM quorate_labels t
-  WHERE t.execution_id=e.id COLLATE "C" AND t.name||''='.edited:'||e.definition_id
-),
-  q.id COLLATE "C";
-
--- list
-WITH d(x) AS (VALUES (?)),k(y) AS (VALUES (?))
-SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
-  e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token,
-  (
-    SELECT CAST(substr(t.value,length(t.value)-17) AS BIGINT)
-    FROM quorate_labels t
-    WHERE t.execution_id=e.id COLLATE "C" AND t.name||''='.edited:'||e.definition_id
-  ) AS edited
-FROM (
-  SELECT e.id AS id
-  FROM d
-    CROSS JOIN k
-    CROSS JOIN LATERAL (
-      SELECT p.id,p.definition_id
-      FROM (
-        SELECT g.value,g.execution_id
-        FROM quorate_labels g CROSS JOIN generate_series(1,(SELECT 1)) no_sort
-        WHERE g.name='.edited:'||d.x AND g.value>=k.y||? AND (g.value,g.execution_id)<(k.y||?,?)
-        ORDER BY g.value DESC,g.execution_id DESC
-      ) g
-        CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id COLLATE "C"=g.execution_id OFFSET 0) p
-      WHERE true AND p.definition_id||''=d.x AND p.quorate_list=k.y AND p.quorate_moved<=?
-      ORDER BY g.value DESC,g.execution_id DESC
-      LIMIT ?
-    ) e
-  ORDER BY (
-    SELECT CAST(substr(t.value,length(t.value)-17) AS BIGINT)
-    FROM quorate_labels t
-    WHERE t.execution_id=e.id COLLATE "C" AND t.name||''='.edited:'||e.definition_id
-  ) DESC,
-    e.id COLLATE "C" DESC
-  LIMIT ?
-) q
-  CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
-ORDER BY (
-  SELECT CAST(substr(t.value,length(t.value)-17) AS BIGINT)
-  FROM quorate_labels t
-  WHERE t.execution_id=e.id COLLATE "C" AND t.name||''='.edited:'||e.definition_id
-) DESC,
-  q.id COLLATE "C" DESC;
-
--- list
-WITH d(x) AS (VALUES (?)),k(y) AS (VALUES (?))
-SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
-  e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token,
-  (
-    SELECT CAST(substr(t.value,length(t.value)-17) AS BIGINT)
-    FROM quorate_labels t
-    WHERE t.execution_id=e.id COLLATE "C" AND t.name||''='.edited:'||e.definition_id
-  ) AS edited
-FROM (
-  SELECT e.id AS id
-  FROM d
-    CROSS JOIN k
-    CROSS JOIN LATERAL (
-      SELECT p.id,p.definition_id
-      FROM (
-        SELECT g.value,g.execution_id
-        FROM quorate_labels g CROSS JOIN generate_series(1,(SELECT 1)) no_sort
-        WHERE g.name='.edited:'||d.x AND g.value>=k.y||? AND g.value<k.y||';'
-        ORDER BY g.value DESC,g.execution_id DESC
-      ) g
-        CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id COLLATE "C"=g.execution_id OFFSET 0) p
-      WHERE true AND p.definition_id||''=d.x AND p.quorate_list=k.y AND p.quorate_moved<=?
-      ORDER BY g.value DESC,g.execution_id DESC
-      LIMIT ?
-    ) e
-  ORDER BY (
-    SELECT CAST(substr(t.value,length(t.value)-17) AS BIGINT)
-    FROM quorate_labels t
-    WHERE t.execution_id=e.id COLLATE "C" AND t.name||''='.edited:'||e.definition_id
-  ) DESC,
-    e.id COLLATE "C" DESC
-  LIMIT ?
-) q
-  CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
-ORDER BY (
-  SELECT CAST(substr(t.value,length(t.value)-17) AS BIGINT)
-  FROM quorate_labels t
-  WHERE t.execution_id=e.id COLLATE "C" AND t.name||''='.edited:'||e.definition_id
-) DESC,
-  q.id COLLATE "C" DESC;
-
--- list
-WITH d(x) AS (VALUES (?)),k(y) AS (VALUES (?))
-SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
-  e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token,
-  (
-    SELECT CAST(substr(t.value,length(t.value)-17) AS BIGINT)
-    FROM quorate_labels t
-    WHERE t.execution_id=e.id COLLATE "C" AND t.name||''='.edited:'||e.definition_id
-  ) AS edited
-FROM (
-  SELECT e.id AS id
-  FROM d
-    CROSS JOIN k
-    CROSS JOIN LATERAL (
-      SELECT p.id,p.definition_id
-      FROM (
-        SELECT g.value,g.execution_id
-        FROM quorate_labels g CROSS JOIN generate_series(1,(SELECT 1)) no_sort
-        WHERE g.name='.edited:'||d.x AND g.value>=k.y||? AND g.value<k.y||';'
-        ORDER BY g.value,g.execution_id
-      ) g
-        CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id COLLATE "C"=g.execution_id OFFSET 0) p
-      WHERE true AND p.definition_id||''=d.x AND p.quorate_list=k.y AND p.quorate_moved<=?
-      ORDER BY g.value,g.execution_id
-      LIMIT ?
-    ) e
-  ORDER BY (
-    SELECT CAST(substr(t.value,length(t.value)-17) AS BIGINT)
-    FROM quorate_labels t
-    WHERE t.execution_id=e.id COLLATE "C" AND t.name||''='.edited:'||e.definition_id
-  ),
-    e.id COLLATE "C"
-  LIMIT ?
-) q
-  CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
-ORDER BY (
-  SELECT CAST(substr(t.value,length(t.value)-17) AS BIGINT)
-  FROM quorate_labels t
-  WHERE t.execution_id=e.id COLLATE "C" AND t.name||''='.edited:'||e.definition_id
-),
-  q.id COLLATE "C";
-
--- list and load
-SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,'' AS summary,
-  e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token,e.data AS data
-FROM (
-  SELECT e.id AS id
-  FROM (
-    (
-      SELECT l.name,l.execution_id
-      FROM quorate_keys l CROSS JOIN generate_series(1,(SELECT 1)) no_sort
-      WHERE l.name=ANY(
-        ARRAY[(
-          SELECT f.name
-          FROM quorate_fields f
-          WHERE f.definition_id=? AND f.field=? AND f.ready=1
-          ORDER BY f.is_unique DESC
-          LIMIT 1
-        )]
-      )
-        AND l.value=?
-      ORDER BY l.name DESC,l.execution_id DESC
-    )
-  ) l
-    CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id COLLATE "C"=l.execution_id OFFSET 0) e
-  WHERE true
-    AND e.definition_id=?
-    AND (
-      SELECT 1
-      FROM quorate_labels t
-      WHERE t.execution_id=l.execution_id
-        AND t.name||''='.expires'
-        AND CASE
-          WHEN t.value BETWEEN '0' AND ?
-            THEN (
-              SELECT CAST(substring(quorate_json(CAST(u.data AS TEXT),'expires_at') FROM '^[0-9]{1,18}') AS bigint)
-              FROM executions u
-              WHERE u.id COLLATE "C"=t.execution_id
-            )<=?
-          ELSE false
-        END
-    ) IS NULL
-  ORDER BY l.name DESC,l.execution_id DESC
-  LIMIT ?
-) q
-  CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
-ORDER BY q.id COLLATE "C" DESC;
-
--- list and load
-SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,'' AS summary,
-  e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token,e.data AS data
-FROM (
-  SELECT e.id AS id
-  FROM (
-    (
-      SELECT l.name,l.execution_id
-      FROM quorate_keys l CROSS JOIN generate_series(1,(SELECT 1)) no_sort
-      WHERE l.name=ANY(
-        ARRAY[(
-          SELECT f.name
-          FROM quorate_fields f
-          WHERE f.definition_id=? AND f.field=? AND f.ready=1
-          ORDER BY f.is_unique DESC
-          LIMIT 1
-        )]
-      )
-        AND l.value=?
-      ORDER BY l.name DESC,l.execution_id DESC
-    )
-  ) l
-    CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id COLLATE "C"=l.execution_id OFFSET 0) e
-  WHERE true
-    AND e.definition_id=?
-    AND l.execution_id<?
-    AND (
-      SELECT 1
-      FROM quorate_labels t
-      WHERE t.execution_id=l.execution_id
-        AND t.name||''='.expires'
-        AND CASE
-          WHEN t.value BETWEEN '0' AND ?
-            THEN (
-              SELECT CAST(substring(quorate_json(CAST(u.data AS TEXT),'expires_at') FROM '^[0-9]{1,18}') AS bigint)
-              FROM executions u
-              WHERE u.id COLLATE "C"=t.execution_id
-            )<=?
-          ELSE false
-        END
-    ) IS NULL
-  ORDER BY l.name DESC,l.execution_id DESC
-  LIMIT ?
-) q
-  CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
-ORDER BY q.id COLLATE "C" DESC;
-
--- list and load
-SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,'' AS summary,
-  e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token,e.data AS data
-FROM (
-  SELECT e.id AS id
-  FROM (
-    (
-      SELECT l.name,l.execution_id
-      FROM quorate_keys l CROSS JOIN generate_series(1,(SELECT 1)) no_sort
-      WHERE l.name=ANY(
-        ARRAY[(
-          SELECT f.name
-          FROM quorate_fields f
-          WHERE f.definition_id=? AND f.field=? AND f.ready=1
-          ORDER BY f.is_unique DESC
-          LIMIT 1
-        )]
-      )
-        AND l.value=?
-      ORDER BY l.name,l.execution_id
-    )
-  ) l
-    CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id COLLATE "C"=l.execution_id OFFSET 0) e
-  WHERE true AND e.definition_id=?
-  ORDER BY l.name,l.execution_id
-  LIMIT ?
+  ORDER BY e.id COLLATE "C"
+  LIMIT (SELECT ?)
 ) q
   CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
 ORDER BY q.id COLLATE "C";
 
--- list and load
-SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,'' AS summary,
-  e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token,e.data AS data
+-- list
+WITH d(x) AS (VALUES ((SELECT ?))),k(y) AS (VALUES ('RUNNING'),('RUNNING+'),('SUSPENDED'),('SUSPENDED+'))
+SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
+  e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token
 FROM (
   SELECT e.id AS id
-  FROM (
-    (
-      SELECT l.name,l.execution_id
-      FROM quorate_keys l CROSS JOIN generate_series(1,(SELECT 1)) no_sort
-      WHERE l.name=ANY(
-        ARRAY[(
-          SELECT f.name
-          FROM quorate_fields f
-          WHERE f.definition_id=? AND f.field=? AND f.ready=1
-          ORDER BY f.is_unique DESC
-          LIMIT 1
-        )]
-      )
-        AND l.value=?
-      ORDER BY l.name,l.execution_id
-    )
-  ) l
-    CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id COLLATE "C"=l.execution_id OFFSET 0) e
-  WHERE true AND e.definition_id=? AND l.execution_id>?
-  ORDER BY l.name,l.execution_id
-  LIMIT ?
+  FROM d
+    CROSS JOIN k
+    CROSS JOIN LATERAL (
+      SELECT p.id,p.quorate_moved
+      FROM executions p CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+      WHERE p.quorate_list=k.y AND p.definition_id=ANY(ARRAY[d.x]) AND p.id COLLATE "C">(SELECT ?)
+      ORDER BY p.definition_id,p.id COLLATE "C"
+      LIMIT (SELECT ?)
+    ) e
+  ORDER BY e.id COLLATE "C"
+  LIMIT (SELECT ?)
 ) q
   CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
 ORDER BY q.id COLLATE "C";
 
--- list and load
-SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,'' AS summary,
-  e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token,e.data AS data
-FROM (
-  SELECT e.id AS id
-  FROM (
-    (
-      SELECT l.name,l.execution_id
-      FROM quorate_labels l CROSS JOIN generate_series(1,(SELECT 1)) no_sort
-      WHERE l.name=ANY(ARRAY[?]) AND l.value=?
-      ORDER BY l.name,l.execution_id
-    )
-  ) l
-    CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id COLLATE "C"=l.execution_id OFFSET 0) e
-  WHERE true
-    AND (
-      SELECT o.value
-      FROM quorate_keys o
-      WHERE o.execution_id=l.execution_id
-        AND o.name||''=(
-          SELECT f.name
-          FROM quorate_fields f
-          WHERE f.definition_id=? AND f.field=? AND f.ready=1
-          ORDER BY f.is_unique DESC
-          LIMIT 1
-        )
-    ) IN (?)
-    AND e.definition_id=?
-  ORDER BY l.name,l.execution_id
-  LIMIT ?
-) q
-  CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
-ORDER BY q.id COLLATE "C";
-
--- list and load
-WITH d(x) AS (VALUES (?)),k(y) AS (VALUES (?))
-SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,'' AS summary,
-  e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token,e.data AS data
+-- list
+WITH d(x) AS (VALUES ((SELECT ?))),k(y) AS (VALUES ('SUSPENDED'),('SUSPENDED+'))
+SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
+  e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token
 FROM (
   SELECT e.id AS id
   FROM d
@@ -13198,57 +13343,279 @@ FROM (
       SELECT p.id,p.quorate_moved
       FROM executions p CROSS JOIN generate_series(1,(SELECT 1)) no_sort
       WHERE p.quorate_list=k.y AND p.definition_id=ANY(ARRAY[d.x])
-      ORDER BY p.definition_id DESC,p.id COLLATE "C" DESC
-      LIMIT ?
-    ) e
-  ORDER BY e.id COLLATE "C" DESC
-  LIMIT ?
-) q
-  CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
-ORDER BY q.id COLLATE "C" DESC;
-
--- list and load
-WITH d(x) AS (VALUES (?)),k(y) AS (VALUES (?))
-SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,'' AS summary,
-  e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token,e.data AS data
-FROM (
-  SELECT e.id AS id
-  FROM d
-    CROSS JOIN k
-    CROSS JOIN LATERAL (
-      SELECT p.id,p.quorate_moved
-      FROM executions p CROSS JOIN generate_series(1,(SELECT 1)) no_sort
-      WHERE p.quorate_list=k.y AND p.definition_id=ANY(ARRAY[d.x]) AND p.id COLLATE "C"<?
-      ORDER BY p.definition_id DESC,p.id COLLATE "C" DESC
-      LIMIT ?
-    ) e
-  ORDER BY e.id COLLATE "C" DESC
-  LIMIT ?
-) q
-  CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
-ORDER BY q.id COLLATE "C" DESC;
-
--- list and load
-WITH d(x) AS (VALUES (?)),k(y) AS (VALUES (?))
-SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,'' AS summary,
-  e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token,e.data AS data
-FROM (
-  SELECT e.id AS id
-  FROM d
-    CROSS JOIN k
-    CROSS JOIN LATERAL (
-      SELECT p.id,p.quorate_moved
-      FROM executions p CROSS JOIN generate_series(1,(SELECT 1)) no_sort
-      WHERE p.quorate_list=k.y AND p.definition_id=ANY(ARRAY[d.x]) AND p.id COLLATE "C"<? AND p.id COLLATE "C">=?
       ORDER BY p.definition_id,p.id COLLATE "C"
-      LIMIT ?
+      LIMIT (SELECT ?)
     ) e
   ORDER BY e.id COLLATE "C"
-  LIMIT ?
+  LIMIT (SELECT ?)
 ) q
   CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
 ORDER BY q.id COLLATE "C";
 
+-- list
+WITH d(x) AS (VALUES ((SELECT ?))),k(y) AS (VALUES ('SUSPENDED'),('SUSPENDED+'))
+SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
+  e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token
+FROM (
+  SELECT e.id AS id
+  FROM d
+    CROSS JOIN k
+    CROSS JOIN LATERAL (
+      SELECT p.id,p.quorate_moved
+      FROM executions p CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+      WHERE p.quorate_list=k.y AND p.definition_id=d.x
+      ORDER BY p.quorate_moved DESC,p.id COLLATE "C" DESC
+      LIMIT (SELECT ?)
+    ) e
+  ORDER BY e.quorate_moved DESC,e.id COLLATE "C" DESC
+  LIMIT (SELECT ?)
+) q
+  CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
+ORDER BY e.quorate_moved DESC,q.id COLLATE "C" DESC;
+
+-- list
+WITH d(x) AS (VALUES ((SELECT ?))),k(y) AS (VALUES ('SUSPENDED'),('SUSPENDED+'),('FAILED'),('FAILED+'))
+SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
+  e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token
+FROM (
+  SELECT e.id AS id
+  FROM d
+    CROSS JOIN k
+    CROSS JOIN LATERAL (
+      SELECT p.id,p.quorate_moved
+      FROM executions p CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+      WHERE p.quorate_list=k.y AND p.definition_id=ANY(ARRAY[d.x])
+      ORDER BY p.definition_id,p.id COLLATE "C"
+      LIMIT (SELECT ?)
+    ) e
+  ORDER BY e.id COLLATE "C"
+  LIMIT (SELECT ?)
+) q
+  CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
+ORDER BY q.id COLLATE "C";
+
+-- list and load
+SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,'' AS summary,
+  e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token,e.data AS data
+FROM (
+  (
+    SELECT l.name,l.execution_id
+    FROM quorate_keys l CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+    WHERE l.name=ANY(
+      ARRAY[(
+        SELECT f.name
+        FROM quorate_fields f
+        WHERE f.definition_id=(SELECT ?) AND f.field=(SELECT ?) AND f.ready=1
+        ORDER BY f.is_unique DESC
+        LIMIT 1
+      )]
+    )
+      AND l.value=(SELECT ?)
+    ORDER BY l.name DESC,l.execution_id DESC
+  )
+) l
+  CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id COLLATE "C"=l.execution_id OFFSET 0) e
+WHERE true
+  AND e.definition_id=(SELECT ?)
+  AND (
+    SELECT 1
+    FROM quorate_labels t
+    WHERE t.execution_id=l.execution_id
+      AND t.name||''='.expires'
+      AND CASE
+        WHEN t.value BETWEEN '0' AND (SELECT ?)
+          THEN (
+            SELECT CAST(substring(quorate_json(CAST(u.data AS TEXT),'expires_at') FROM '^[0-9]{1,18}') AS bigint)
+            FROM executions u
+            WHERE u.id COLLATE "C"=t.execution_id
+          )<=(SELECT ?)
+        ELSE false
+      END
+  ) IS NULL
+ORDER BY l.name DESC,l.execution_id DESC
+LIMIT (SELECT ?);
+
+-- list and load
+SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,'' AS summary,
+  e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token,e.data AS data
+FROM (
+  (
+    SELECT l.name,l.execution_id
+    FROM quorate_keys l CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+    WHERE l.name=ANY(
+      ARRAY[(
+        SELECT f.name
+        FROM quorate_fields f
+        WHERE f.definition_id=(SELECT ?) AND f.field=(SELECT ?) AND f.ready=1
+        ORDER BY f.is_unique DESC
+        LIMIT 1
+      )]
+    )
+      AND l.value=(SELECT ?)
+    ORDER BY l.name DESC,l.execution_id DESC
+  )
+) l
+  CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id COLLATE "C"=l.execution_id OFFSET 0) e
+WHERE true
+  AND e.definition_id=(SELECT ?)
+  AND l.execution_id<(SELECT ?)
+  AND (
+    SELECT 1
+    FROM quorate_labels t
+    WHERE t.execution_id=l.execution_id
+      AND t.name||''='.expires'
+      AND CASE
+        WHEN t.value BETWEEN '0' AND (SELECT ?)
+          THEN (
+            SELECT CAST(substring(quorate_json(CAST(u.data AS TEXT),'expires_at') FROM '^[0-9]{1,18}') AS bigint)
+            FROM executions u
+            WHERE u.id COLLATE "C"=t.execution_id
+          )<=(SELECT ?)
+        ELSE false
+      END
+  ) IS NULL
+ORDER BY l.name DESC,l.execution_id DESC
+LIMIT (SELECT ?);
+
+-- list and load
+SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,'' AS summary,
+  e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token,e.data AS data
+FROM (
+  (
+    SELECT l.name,l.execution_id
+    FROM quorate_keys l CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+    WHERE l.name=ANY(
+      ARRAY[(
+        SELECT f.name
+        FROM quorate_fields f
+        WHERE f.definition_id=(SELECT ?) AND f.field=(SELECT ?) AND f.ready=1
+        ORDER BY f.is_unique DESC
+        LIMIT 1
+      )]
+    )
+      AND l.value=(SELECT ?)
+    ORDER BY l.name,l.execution_id
+  )
+) l
+  CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id COLLATE "C"=l.execution_id OFFSET 0) e
+WHERE true AND e.definition_id=(SELECT ?)
+ORDER BY l.name,l.execution_id
+LIMIT (SELECT ?);
+
+-- list and load
+SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,'' AS summary,
+  e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token,e.data AS data
+FROM (
+  (
+    SELECT l.name,l.execution_id
+    FROM quorate_keys l CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+    WHERE l.name=ANY(
+      ARRAY[(
+        SELECT f.name
+        FROM quorate_fields f
+        WHERE f.definition_id=(SELECT ?) AND f.field=(SELECT ?) AND f.ready=1
+        ORDER BY f.is_unique DESC
+        LIMIT 1
+      )]
+    )
+      AND l.value=(SELECT ?)
+    ORDER BY l.name,l.execution_id
+  )
+) l
+  CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id COLLATE "C"=l.execution_id OFFSET 0) e
+WHERE true AND e.definition_id=(SELECT ?) AND l.execution_id>(SELECT ?)
+ORDER BY l.name,l.execution_id
+LIMIT (SELECT ?);
+
+-- list and load
+SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,'' AS summary,
+  e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token,e.data AS data
+FROM (
+  (
+    SELECT l.name,l.execution_id
+    FROM quorate_labels l CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+    WHERE l.name=ANY(ARRAY[(SELECT ?)]) AND l.value=(SELECT ?)
+    ORDER BY l.name,l.execution_id
+  )
+) l
+  CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id COLLATE "C"=l.execution_id OFFSET 0) e
+WHERE true
+  AND (
+    SELECT o.value
+    FROM quorate_keys o
+    WHERE o.execution_id=l.execution_id
+      AND o.name||''=(
+        SELECT f.name
+        FROM quorate_fields f
+        WHERE f.definition_id=(SELECT ?) AND f.field=(SELECT ?) AND f.ready=1
+        ORDER BY f.is_unique DESC
+        LIMIT 1
+      )
+  ) IN ((SELECT ?))
+  AND e.definition_id=(SELECT ?)
+ORDER BY l.name,l.execution_id
+LIMIT (SELECT ?);
+
+-- list and load
+WITH d(x) AS (VALUES ((SELECT ?))),
+  k(y) AS (
+    VALUES ('PENDING'),('PENDING+'),('RUNNING'),('RUNNING+'),('DONE'),('DONE+'),('CANCELLED'),('CANCELLED+'),('SUSPENDED'),
+      ('SUSPENDED+'),('CANCELLING'),('CANCELLING+'),('FAILED'),('FAILED+'),(''),('+')
+  )
+SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,'' AS summary,
+  e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token,e.data AS data
+FROM d
+  CROSS JOIN k
+  CROSS JOIN LATERAL (
+    SELECT p.*
+    FROM executions p CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+    WHERE p.quorate_list=k.y AND p.definition_id=ANY(ARRAY[d.x])
+    ORDER BY p.definition_id DESC,p.id COLLATE "C" DESC
+    LIMIT (SELECT ?)
+  ) e
+ORDER BY e.id COLLATE "C" DESC
+LIMIT (SELECT ?);
+
+-- list and load
+WITH d(x) AS (VALUES ((SELECT ?))),
+  k(y) AS (
+    VALUES ('PENDING'),('PENDING+'),('RUNNING'),('RUNNING+'),('DONE'),('DONE+'),('CANCELLED'),('CANCELLED+'),('SUSPENDED'),
+      ('SUSPENDED+'),('CANCELLING'),('CANCELLING+'),('FAILED'),('FAILED+'),(''),('+')
+  )
+SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,'' AS summary,
+  e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token,e.data AS data
+FROM d
+  CROSS JOIN k
+  CROSS JOIN LATERAL (
+    SELECT p.*
+    FROM executions p CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+    WHERE p.quorate_list=k.y AND p.definition_id=ANY(ARRAY[d.x]) AND p.id COLLATE "C"<(SELECT ?)
+    ORDER BY p.definition_id DESC,p.id COLLATE "C" DESC
+    LIMIT (SELECT ?)
+  ) e
+ORDER BY e.id COLLATE "C" DESC
+LIMIT (SELECT ?);
+
+-- list and load
+WITH d(x) AS (VALUES ((SELECT ?))),
+  k(y) AS (
+    VALUES ('PENDING'),('PENDING+'),('RUNNING'),('RUNNING+'),('DONE'),('DONE+'),('CANCELLED'),('CANCELLED+'),('SUSPENDED'),
+      ('SUSPENDED+'),('CANCELLING'),('CANCELLING+'),('FAILED'),('FAILED+'),(''),('+')
+  )
+SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,'' AS summary,
+  e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token,e.data AS data
+FROM d
+  CROSS JOIN k
+  CROSS JOIN LATERAL (
+    SELECT p.*
+    FROM executions p CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+    WHERE p.quorate_list=k.y AND p.definition_id=ANY(ARRAY[d.x]) AND p.id COLLATE "C"<(SELECT ?) AND p.id COLLATE "C">=(SELECT ?)
+    ORDER BY p.definition_id,p.id COLLATE "C"
+    LIMIT (SELECT ?)
+  ) e
+ORDER BY e.id COLLATE "C"
+LIMIT (SELECT ?);
+
 -- list and load by key
 SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,'' AS summary,
   e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token,e.data AS data,l.value AS sort_key
@@ -13258,34 +13625,34 @@ FROM (
   WHERE l.name=(
     SELECT f.name
     FROM quorate_sorted_fields f
-    WHERE f.definition_id=? AND f.field=? AND f.ready=1
+    WHERE f.definition_id=(SELECT ?) AND f.field=(SELECT ?) AND f.ready=1
     ORDER BY f.is_unique DESC
     LIMIT 1
   )
-    AND (l.value,l.execution_id)>(?,?)
-    AND l.value<?
+    AND (l.value,l.execution_id)>((SELECT ?),(SELECT ?))
+    AND l.value<(SELECT ?)
   ORDER BY l.value,l.execution_id
 ) l
   CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id COLLATE "C"=l.execution_id OFFSET 0) e
 WHERE true
-  AND e.definition_id=?
+  AND e.definition_id=(SELECT ?)
   AND (
     SELECT 1
     FROM quorate_labels t
     WHERE t.execution_id=l.execution_id
       AND t.name||''='.expires'
       AND CASE
-        WHEN t.value BETWEEN '0' AND ?
+        WHEN t.value BETWEEN '0' AND (SELECT ?)
           THEN (
             SELECT CAST(substring(quorate_json(CAST(u.data AS TEXT),'expires_at') FROM '^[0-9]{1,18}') AS bigint)
             FROM executions u
             WHERE u.id COLLATE "C"=t.execution_id
-          )<=?
+          )<=(SELECT ?)
         ELSE false
       END
   ) IS NULL
 ORDER BY l.value,l.execution_id
-LIMIT ?;
+LIMIT (SELECT ?);
 
 -- list and load by key
 SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,'' AS summary,
@@ -13296,34 +13663,34 @@ FROM (
   WHERE l.name=(
     SELECT f.name
     FROM quorate_sorted_fields f
-    WHERE f.definition_id=? AND f.field=? AND f.ready=1
+    WHERE f.definition_id=(SELECT ?) AND f.field=(SELECT ?) AND f.ready=1
     ORDER BY f.is_unique DESC
     LIMIT 1
   )
-    AND l.value>=?
-    AND (l.value,l.execution_id)<(?,?)
+    AND l.value>=(SELECT ?)
+    AND (l.value,l.execution_id)<((SELECT ?),(SELECT ?))
   ORDER BY l.value DESC,l.execution_id DESC
 ) l
   CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id COLLATE "C"=l.execution_id OFFSET 0) e
 WHERE true
-  AND e.definition_id=?
+  AND e.definition_id=(SELECT ?)
   AND (
     SELECT 1
     FROM quorate_labels t
     WHERE t.execution_id=l.execution_id
       AND t.name||''='.expires'
       AND CASE
-        WHEN t.value BETWEEN '0' AND ?
+        WHEN t.value BETWEEN '0' AND (SELECT ?)
           THEN (
             SELECT CAST(substring(quorate_json(CAST(u.data AS TEXT),'expires_at') FROM '^[0-9]{1,18}') AS bigint)
             FROM executions u
             WHERE u.id COLLATE "C"=t.execution_id
-          )<=?
+          )<=(SELECT ?)
         ELSE false
       END
   ) IS NULL
 ORDER BY l.value DESC,l.execution_id DESC
-LIMIT ?;
+LIMIT (SELECT ?);
 
 -- list and load by key
 SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,'' AS summary,
@@ -13334,34 +13701,34 @@ FROM (
   WHERE l.name=(
     SELECT f.name
     FROM quorate_sorted_fields f
-    WHERE f.definition_id=? AND f.field=? AND f.ready=1
+    WHERE f.definition_id=(SELECT ?) AND f.field=(SELECT ?) AND f.ready=1
     ORDER BY f.is_unique DESC
     LIMIT 1
   )
-    AND l.value>=?
-    AND l.value<?
+    AND l.value>=(SELECT ?)
+    AND l.value<(SELECT ?)
   ORDER BY l.value DESC,l.execution_id DESC
 ) l
   CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id COLLATE "C"=l.execution_id OFFSET 0) e
 WHERE true
-  AND e.definition_id=?
+  AND e.definition_id=(SELECT ?)
   AND (
     SELECT 1
     FROM quorate_labels t
     WHERE t.execution_id=l.execution_id
       AND t.name||''='.expires'
       AND CASE
-        WHEN t.value BETWEEN '0' AND ?
+        WHEN t.value BETWEEN '0' AND (SELECT ?)
           THEN (
             SELECT CAST(substring(quorate_json(CAST(u.data AS TEXT),'expires_at') FROM '^[0-9]{1,18}') AS bigint)
             FROM executions u
             WHERE u.id COLLATE "C"=t.execution_id
-          )<=?
+          )<=(SELECT ?)
         ELSE false
       END
   ) IS NULL
 ORDER BY l.value DESC,l.execution_id DESC
-LIMIT ?;
+LIMIT (SELECT ?);
 
 -- list and load by key
 SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,'' AS summary,
@@ -13372,34 +13739,34 @@ FROM (
   WHERE l.name=(
     SELECT f.name
     FROM quorate_sorted_fields f
-    WHERE f.definition_id=? AND f.field=? AND f.ready=1
+    WHERE f.definition_id=(SELECT ?) AND f.field=(SELECT ?) AND f.ready=1
     ORDER BY f.is_unique DESC
     LIMIT 1
   )
-    AND l.value>=?
-    AND l.value<?
+    AND l.value>=(SELECT ?)
+    AND l.value<(SELECT ?)
   ORDER BY l.value,l.execution_id
 ) l
   CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id COLLATE "C"=l.execution_id OFFSET 0) e
 WHERE true
-  AND e.definition_id=?
+  AND e.definition_id=(SELECT ?)
   AND (
     SELECT 1
     FROM quorate_labels t
     WHERE t.execution_id=l.execution_id
       AND t.name||''='.expires'
       AND CASE
-        WHEN t.value BETWEEN '0' AND ?
+        WHEN t.value BETWEEN '0' AND (SELECT ?)
           THEN (
             SELECT CAST(substring(quorate_json(CAST(u.data AS TEXT),'expires_at') FROM '^[0-9]{1,18}') AS bigint)
             FROM executions u
             WHERE u.id COLLATE "C"=t.execution_id
-          )<=?
+          )<=(SELECT ?)
         ELSE false
       END
   ) IS NULL
 ORDER BY l.value,l.execution_id
-LIMIT ?;
+LIMIT (SELECT ?);
 
 -- list by key
 SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
@@ -13410,34 +13777,34 @@ FROM (
   WHERE l.name=(
     SELECT f.name
     FROM quorate_sorted_fields f
-    WHERE f.definition_id=? AND f.field=? AND f.ready=1
+    WHERE f.definition_id=(SELECT ?) AND f.field=(SELECT ?) AND f.ready=1
     ORDER BY f.is_unique DESC
     LIMIT 1
   )
-    AND l.value>=?
-    AND l.value<?
+    AND l.value>=(SELECT ?)
+    AND l.value<(SELECT ?)
   ORDER BY l.value,l.execution_id
 ) l
   CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id COLLATE "C"=l.execution_id OFFSET 0) e
 WHERE true
-  AND e.definition_id=?
+  AND e.definition_id=(SELECT ?)
   AND (
     SELECT 1
     FROM quorate_labels t
     WHERE t.execution_id=l.execution_id
       AND t.name||''='.expires'
       AND CASE
-        WHEN t.value BETWEEN '0' AND ?
+        WHEN t.value BETWEEN '0' AND (SELECT ?)
           THEN (
             SELECT CAST(substring(quorate_json(CAST(u.data AS TEXT),'expires_at') FROM '^[0-9]{1,18}') AS bigint)
             FROM executions u
             WHERE u.id COLLATE "C"=t.execution_id
-          )<=?
+          )<=(SELECT ?)
         ELSE false
       END
   ) IS NULL
 ORDER BY l.value,l.execution_id
-LIMIT ?;
+LIMIT (SELECT ?);
 
 -- list outbox
 SELECT seq FROM outbox WHERE seq>? ORDER BY seq LIMIT 1 OFFSET 9999;

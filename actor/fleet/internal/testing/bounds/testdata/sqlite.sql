@@ -4223,7 +4223,74 @@ WITH RECURSIVE d(x) AS (
   FROM d
   WHERE d.x IS NOT NULL
 ),
-  k(y) AS (VALUES (?))
+  k(y) AS (
+    VALUES ('PENDING'),('PENDING+'),('RUNNING'),('RUNNING+'),('DONE'),('DONE+'),('CANCELLED'),('CANCELLED+'),('SUSPENDED'),
+      ('SUSPENDED+'),('CANCELLING'),('CANCELLING+'),('FAILED'),('FAILED+')
+  )
+SELECT count(*) AS n
+FROM (
+  SELECT e.id AS id
+  FROM d CROSS JOIN k CROSS JOIN executions e
+  WHERE e.id IN (
+    SELECT p.id FROM executions p WHERE p.definition_id=d.x AND p.quorate_list=k.y AND p.id<? AND p.id>=? ORDER BY p.id LIMIT ?
+  )
+  LIMIT ?
+) q;
+
+-- count
+WITH RECURSIVE d(x) AS (
+  SELECT (SELECT n.definition_id FROM executions n WHERE true ORDER BY n.definition_id LIMIT 1)
+  UNION ALL
+  SELECT (SELECT n.definition_id FROM executions n WHERE true AND n.definition_id>d.x ORDER BY n.definition_id LIMIT 1)
+  FROM d
+  WHERE d.x IS NOT NULL
+),
+  k(y) AS (
+    VALUES ('PENDING'),('PENDING+'),('RUNNING'),('RUNNING+'),('DONE'),('DONE+'),('CANCELLED'),('CANCELLED+'),('SUSPENDED'),
+      ('SUSPENDED+'),('CANCELLING'),('CANCELLING+'),('FAILED'),('FAILED+')
+  )
+SELECT count(*) AS n
+FROM (
+  SELECT e.id AS id
+  FROM d CROSS JOIN k CROSS JOIN executions e
+  WHERE e.id IN (
+    SELECT p.id FROM executions p WHERE p.definition_id=d.x AND p.quorate_list=k.y AND p.id<x'' ORDER BY p.id LIMIT ?
+  )
+  LIMIT ?
+) q;
+
+-- count
+WITH RECURSIVE d(x) AS (
+  SELECT (SELECT n.definition_id FROM executions n WHERE true ORDER BY n.definition_id LIMIT 1)
+  UNION ALL
+  SELECT (SELECT n.definition_id FROM executions n WHERE true AND n.definition_id>d.x ORDER BY n.definition_id LIMIT 1)
+  FROM d
+  WHERE d.x IS NOT NULL
+),
+  k(y) AS (VALUES ('DONE'),('DONE+'),('CANCELLED'),('CANCELLED+'),('FAILED'),('FAILED+'))
+SELECT count(*) AS n
+FROM (
+  SELECT e.id AS id
+  FROM d CROSS JOIN k CROSS JOIN executions e
+  WHERE e.id IN (
+    SELECT p.id
+    FROM executions p
+    WHERE p.definition_id=d.x AND p.quorate_list=k.y AND p.quorate_moved>? AND p.quorate_moved<? AND p.id<? AND p.id>=?
+    ORDER BY p.quorate_moved,p.id
+    LIMIT ?
+  )
+  LIMIT ?
+) q;
+
+-- count
+WITH RECURSIVE d(x) AS (
+  SELECT (SELECT n.definition_id FROM executions n WHERE true ORDER BY n.definition_id LIMIT 1)
+  UNION ALL
+  SELECT (SELECT n.definition_id FROM executions n WHERE true AND n.definition_id>d.x ORDER BY n.definition_id LIMIT 1)
+  FROM d
+  WHERE d.x IS NOT NULL
+),
+  k(y) AS (VALUES ('PENDING'),('PENDING+'),('RUNNING'),('RUNNING+'),('SUSPENDED'),('SUSPENDED+'),('CANCELLING'),('CANCELLING+'))
 SELECT count(*) AS n
 FROM (
   SELECT e.id AS id
@@ -4244,14 +4311,47 @@ FROM (
 ) q;
 
 -- count
-WITH RECURSIVE d(x) AS (
-  SELECT (SELECT n.definition_id FROM executions n WHERE true ORDER BY n.definition_id LIMIT 1)
-  UNION ALL
-  SELECT (SELECT n.definition_id FROM executions n WHERE true AND n.definition_id>d.x ORDER BY n.definition_id LIMIT 1)
-  FROM d
-  WHERE d.x IS NOT NULL
-),
-  k(y) AS (VALUES (?))
+WITH d(x) AS (VALUES (?)),
+  k(y) AS (
+    VALUES ('PENDING'),('PENDING+'),('RUNNING'),('RUNNING+'),('DONE'),('DONE+'),('CANCELLED'),('CANCELLED+'),('SUSPENDED'),
+      ('SUSPENDED+'),('CANCELLING'),('CANCELLING+'),('FAILED'),('FAILED+'),(''),('+')
+  )
+SELECT count(*) AS n
+FROM (
+  SELECT e.id AS id
+  FROM d CROSS JOIN k CROSS JOIN executions e
+  WHERE e.id IN (
+    SELECT p.id FROM executions p WHERE p.definition_id=d.x AND p.quorate_list=k.y AND p.id<x'' ORDER BY p.id LIMIT ?
+  )
+  LIMIT ?
+) q;
+
+-- count
+WITH d(x) AS (VALUES (?)),k(y) AS (VALUES ('CANCELLED'),('CANCELLED+'))
+SELECT count(*) AS n
+FROM (
+  SELECT e.id AS id
+  FROM d CROSS JOIN k CROSS JOIN executions e
+  WHERE e.id IN (
+    SELECT p.id FROM executions p WHERE p.definition_id=d.x AND p.quorate_list=k.y AND p.id<x'' ORDER BY p.id LIMIT ?
+  )
+  LIMIT ?
+) q;
+
+-- count
+WITH d(x) AS (VALUES (?)),k(y) AS (VALUES ('DONE'),('DONE+'))
+SELECT count(*) AS n
+FROM (
+  SELECT e.id AS id
+  FROM d CROSS JOIN k CROSS JOIN executions e
+  WHERE e.id IN (
+    SELECT p.id FROM executions p WHERE p.definition_id=d.x AND p.quorate_list=k.y AND p.id<x'' ORDER BY p.id LIMIT ?
+  )
+  LIMIT ?
+) q;
+
+-- count
+WITH d(x) AS (VALUES (?)),k(y) AS (VALUES ('DONE'),('DONE+'),('CANCELLED'),('CANCELLED+'),('FAILED'),('FAILED+'))
 SELECT count(*) AS n
 FROM (
   SELECT e.id AS id
@@ -4267,45 +4367,7 @@ FROM (
 ) q;
 
 -- count
-WITH RECURSIVE d(x) AS (
-  SELECT (SELECT n.definition_id FROM executions n WHERE true ORDER BY n.definition_id LIMIT 1)
-  UNION ALL
-  SELECT (SELECT n.definition_id FROM executions n WHERE true AND n.definition_id>d.x ORDER BY n.definition_id LIMIT 1)
-  FROM d
-  WHERE d.x IS NOT NULL
-),
-  k(y) AS (VALUES (?))
-SELECT count(*) AS n
-FROM (
-  SELECT e.id AS id
-  FROM d CROSS JOIN k CROSS JOIN executions e
-  WHERE e.id IN (
-    SELECT p.id FROM executions p WHERE p.definition_id=d.x AND p.quorate_list=k.y AND p.id<? AND p.id>=? ORDER BY p.id LIMIT ?
-  )
-  LIMIT ?
-) q;
-
--- count
-WITH RECURSIVE d(x) AS (
-  SELECT (SELECT n.definition_id FROM executions n WHERE true ORDER BY n.definition_id LIMIT 1)
-  UNION ALL
-  SELECT (SELECT n.definition_id FROM executions n WHERE true AND n.definition_id>d.x ORDER BY n.definition_id LIMIT 1)
-  FROM d
-  WHERE d.x IS NOT NULL
-),
-  k(y) AS (VALUES (?))
-SELECT count(*) AS n
-FROM (
-  SELECT e.id AS id
-  FROM d CROSS JOIN k CROSS JOIN executions e
-  WHERE e.id IN (
-    SELECT p.id FROM executions p WHERE p.definition_id=d.x AND p.quorate_list=k.y AND p.id<x'' ORDER BY p.id LIMIT ?
-  )
-  LIMIT ?
-) q;
-
--- count
-WITH d(x) AS (VALUES (?)),k(y) AS (VALUES (?))
+WITH d(x) AS (VALUES (?)),k(y) AS (VALUES ('FAILED'),('FAILED+'))
 SELECT count(*) AS n
 FROM (
   SELECT e.id AS id
@@ -4325,23 +4387,7 @@ FROM (
 ) q;
 
 -- count
-WITH d(x) AS (VALUES (?)),k(y) AS (VALUES (?))
-SELECT count(*) AS n
-FROM (
-  SELECT e.id AS id
-  FROM d CROSS JOIN k CROSS JOIN executions e
-  WHERE e.id IN (
-    SELECT p.id
-    FROM executions p
-    WHERE p.definition_id=d.x AND p.quorate_list=k.y AND p.quorate_moved>? AND p.quorate_moved<? AND p.id<? AND p.id>=?
-    ORDER BY p.quorate_moved,p.id
-    LIMIT ?
-  )
-  LIMIT ?
-) q;
-
--- count
-WITH d(x) AS (VALUES (?)),k(y) AS (VALUES (?))
+WITH d(x) AS (VALUES (?)),k(y) AS (VALUES ('FAILED'),('FAILED+'))
 SELECT count(*) AS n
 FROM (
   SELECT e.id AS id
@@ -4357,7 +4403,7 @@ FROM (
 ) q;
 
 -- count
-WITH d(x) AS (VALUES (?)),k(y) AS (VALUES (?))
+WITH d(x) AS (VALUES (?)),k(y) AS (VALUES ('FAILED'),('FAILED+'))
 SELECT count(*) AS n
 FROM (
   SELECT e.id AS id
@@ -4380,7 +4426,43 @@ FROM (
 ) q;
 
 -- count
-WITH d(x) AS (VALUES (?)),k(y) AS (VALUES (?))
+WITH d(x) AS (VALUES (?)),k(y) AS (VALUES ('FAILED'),('FAILED+'))
+SELECT count(*) AS n
+FROM (
+  SELECT e.id AS id
+  FROM d CROSS JOIN k CROSS JOIN executions e
+  WHERE e.id IN (
+    SELECT p.id FROM executions p WHERE p.definition_id=d.x AND p.quorate_list=k.y AND p.id<x'' ORDER BY p.id LIMIT ?
+  )
+  LIMIT ?
+) q;
+
+-- count
+WITH d(x) AS (VALUES (?)),k(y) AS (VALUES ('PENDING'),('PENDING+'))
+SELECT count(*) AS n
+FROM (
+  SELECT e.id AS id
+  FROM d CROSS JOIN k CROSS JOIN executions e
+  WHERE e.id IN (
+    SELECT p.id FROM executions p WHERE p.definition_id=d.x AND p.quorate_list=k.y AND p.id<x'' ORDER BY p.id LIMIT ?
+  )
+  LIMIT ?
+) q;
+
+-- count
+WITH d(x) AS (VALUES (?)),k(y) AS (VALUES ('RUNNING'),('RUNNING+'))
+SELECT count(*) AS n
+FROM (
+  SELECT e.id AS id
+  FROM d CROSS JOIN k CROSS JOIN executions e
+  WHERE e.id IN (
+    SELECT p.id FROM executions p WHERE p.definition_id=d.x AND p.quorate_list=k.y AND p.id<x'' ORDER BY p.id LIMIT ?
+  )
+  LIMIT ?
+) q;
+
+-- count
+WITH d(x) AS (VALUES (?)),k(y) AS (VALUES ('SUSPENDED'),('SUSPENDED+'))
 SELECT count(*) AS n
 FROM (
   SELECT e.id AS id
@@ -10175,52 +10257,6 @@ SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorat
 FROM (
   SELECT e.id AS id
   FROM quorate_labels l CROSS JOIN executions e
-  WHERE e.id=l.execution_id
-    AND l.name=?
-    AND l.value=?
-    AND EXISTS(
-      SELECT 1
-      FROM quorate_keys o
-      WHERE o.execution_id=l.execution_id
-        AND o.name=(
-          SELECT f.name
-          FROM quorate_fields f
-          WHERE f.definition_id=? AND f.field=? AND f.ready=1
-          ORDER BY f.is_unique DESC
-          LIMIT 1
-        )
-        AND o.value=?
-    )
-    AND e.definition_id=?
-    AND l.execution_id<x''
-    AND (
-      SELECT 1
-      FROM quorate_labels t
-      WHERE t.execution_id=l.execution_id
-        AND t.name||''='.expires'
-        AND CASE
-          WHEN t.value BETWEEN '0' AND ?
-            THEN (
-              SELECT CASE WHEN json_valid(CAST(u.data AS TEXT)) THEN json_extract(CAST(u.data AS TEXT),'$."expires_at"') END
-              FROM executions u
-              WHERE u.id=t.execution_id
-            )<=?
-          ELSE false
-        END
-    ) IS NULL
-  ORDER BY l.execution_id
-  LIMIT ?
-) q
-  CROSS JOIN executions e
-WHERE e.id=q.id
-ORDER BY q.id;
-
--- list
-SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
-  e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token
-FROM (
-  SELECT e.id AS id
-  FROM quorate_labels l CROSS JOIN executions e
   WHERE e.id=l.execution_id AND l.name=? AND l.value=? AND e.quorate_list IN (?) AND l.execution_id<x''
   ORDER BY e.quorate_moved DESC,l.execution_id DESC
   LIMIT ?
@@ -10228,48 +10264,6 @@ FROM (
   CROSS JOIN executions e
 WHERE e.id=q.id
 ORDER BY e.quorate_moved DESC,q.id DESC;
-
--- list
-SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
-  e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token
-FROM (
-  SELECT e.id AS id
-  FROM quorate_labels l CROSS JOIN executions e
-  WHERE e.id=l.execution_id AND l.name=? AND l.value=? AND e.quorate_list IN (?) AND l.execution_id<x''
-  ORDER BY l.execution_id
-  LIMIT ?
-) q
-  CROSS JOIN executions e
-WHERE e.id=q.id
-ORDER BY q.id;
-
--- list
-SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
-  e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token
-FROM (
-  SELECT e.id AS id
-  FROM quorate_labels l CROSS JOIN executions e
-  WHERE e.id=l.execution_id AND l.name=? AND l.value=? AND l.execution_id<x''
-  ORDER BY l.execution_id
-  LIMIT ?
-) q
-  CROSS JOIN executions e
-WHERE e.id=q.id
-ORDER BY q.id;
-
--- list
-SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
-  e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token
-FROM (
-  SELECT e.id AS id
-  FROM quorate_labels l CROSS JOIN executions e
-  WHERE e.id=l.execution_id AND l.name=? AND l.value=? AND l.execution_id>? AND l.execution_id<x''
-  ORDER BY l.execution_id
-  LIMIT ?
-) q
-  CROSS JOIN executions e
-WHERE e.id=q.id
-ORDER BY q.id;
 
 -- list
 SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
@@ -10286,6 +10280,66 @@ WHERE e.id=q.id
 ORDER BY q.id;
 
 -- list
+SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
+  e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token
+FROM quorate_labels l CROSS JOIN executions e
+WHERE e.id=l.execution_id
+  AND l.name=?
+  AND l.value=?
+  AND EXISTS(
+    SELECT 1
+    FROM quorate_keys o
+    WHERE o.execution_id=l.execution_id
+      AND o.name=(
+        SELECT f.name FROM quorate_fields f WHERE f.definition_id=? AND f.field=? AND f.ready=1 ORDER BY f.is_unique DESC LIMIT 1
+      )
+      AND o.value=?
+  )
+  AND e.definition_id=?
+  AND l.execution_id<x''
+  AND (
+    SELECT 1
+    FROM quorate_labels t
+    WHERE t.execution_id=l.execution_id
+      AND t.name||''='.expires'
+      AND CASE
+        WHEN t.value BETWEEN '0' AND ?
+          THEN (
+            SELECT CASE WHEN json_valid(CAST(u.data AS TEXT)) THEN json_extract(CAST(u.data AS TEXT),'$."expires_at"') END
+            FROM executions u
+            WHERE u.id=t.execution_id
+          )<=?
+        ELSE false
+      END
+  ) IS NULL
+ORDER BY l.execution_id
+LIMIT ?;
+
+-- list
+SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
+  e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token
+FROM quorate_labels l CROSS JOIN executions e
+WHERE e.id=l.execution_id AND l.name=? AND l.value=? AND e.quorate_list IN (?) AND l.execution_id<x''
+ORDER BY l.execution_id
+LIMIT ?;
+
+-- list
+SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
+  e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token
+FROM quorate_labels l CROSS JOIN executions e
+WHERE e.id=l.execution_id AND l.name=? AND l.value=? AND l.execution_id<x''
+ORDER BY l.execution_id
+LIMIT ?;
+
+-- list
+SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
+  e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token
+FROM quorate_labels l CROSS JOIN executions e
+WHERE e.id=l.execution_id AND l.name=? AND l.value=? AND l.execution_id>? AND l.execution_id<x''
+ORDER BY l.execution_id
+LIMIT ?;
+
+-- list
 WITH RECURSIVE d(x) AS (
   SELECT (SELECT n.definition_id FROM executions n WHERE true ORDER BY n.definition_id LIMIT 1)
   UNION ALL
@@ -10293,7 +10347,10 @@ WITH RECURSIVE d(x) AS (
   FROM d
   WHERE d.x IS NOT NULL
 ),
-  k(y) AS (VALUES (?))
+  k(y) AS (
+    VALUES ('PENDING'),('PENDING+'),('RUNNING'),('RUNNING+'),('DONE'),('DONE+'),('CANCELLED'),('CANCELLED+'),('SUSPENDED'),
+      ('SUSPENDED+'),('CANCELLING'),('CANCELLING+'),('FAILED'),('FAILED+'),(''),('+')
+  )
 SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
   e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token
 FROM (
@@ -10325,40 +10382,10 @@ WITH RECURSIVE d(x) AS (
   FROM d
   WHERE d.x IS NOT NULL
 ),
-  k(y) AS (VALUES (?))
-SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
-  e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token
-FROM (
-  SELECT e.id AS id
-  FROM d CROSS JOIN k CROSS JOIN executions e
-  WHERE e.id IN (
-    SELECT p.id
-    FROM executions p
-    WHERE p.definition_id=d.x
-      AND p.quorate_list=k.y
-      AND p.quorate_moved>?
-      AND p.quorate_moved<?
-      AND (p.quorate_moved<? OR p.commit_token<?)
-      AND p.id<x''
-    ORDER BY p.quorate_moved,p.id
-    LIMIT ?
+  k(y) AS (
+    VALUES ('PENDING'),('PENDING+'),('RUNNING'),('RUNNING+'),('DONE'),('DONE+'),('CANCELLED'),('CANCELLED+'),('SUSPENDED'),
+      ('SUSPENDED+'),('CANCELLING'),('CANCELLING+'),('FAILED'),('FAILED+'),(''),('+')
   )
-  ORDER BY e.quorate_moved,e.id
-  LIMIT ?
-) q
-  CROSS JOIN executions e
-WHERE e.id=q.id
-ORDER BY e.quorate_moved,q.id;
-
--- list
-WITH RECURSIVE d(x) AS (
-  SELECT (SELECT n.definition_id FROM executions n WHERE true ORDER BY n.definition_id LIMIT 1)
-  UNION ALL
-  SELECT (SELECT n.definition_id FROM executions n WHERE true AND n.definition_id>d.x ORDER BY n.definition_id LIMIT 1)
-  FROM d
-  WHERE d.x IS NOT NULL
-),
-  k(y) AS (VALUES (?))
 SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
   e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token
 FROM (
@@ -10386,7 +10413,10 @@ WITH RECURSIVE d(x) AS (
   FROM d
   WHERE d.x IS NOT NULL
 ),
-  k(y) AS (VALUES (?))
+  k(y) AS (
+    VALUES ('PENDING'),('PENDING+'),('RUNNING'),('RUNNING+'),('DONE'),('DONE+'),('CANCELLED'),('CANCELLED+'),('SUSPENDED'),
+      ('SUSPENDED+'),('CANCELLING'),('CANCELLING+'),('FAILED'),('FAILED+'),(''),('+')
+  )
 SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
   e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token
 FROM (
@@ -10414,7 +10444,55 @@ WITH RECURSIVE d(x) AS (
   FROM d
   WHERE d.x IS NOT NULL
 ),
-  k(y) AS (VALUES (?))
+  k(y) AS (VALUES ('CANCELLED'),('CANCELLED+'),('SUSPENDED'),('SUSPENDED+'),('FAILED'),('FAILED+'))
+SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
+  e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token
+FROM (
+  SELECT e.id AS id
+  FROM d CROSS JOIN k CROSS JOIN executions e
+  WHERE e.id IN (
+    SELECT p.id FROM executions p WHERE p.definition_id=d.x AND p.quorate_list=k.y AND p.id<x'' ORDER BY p.id LIMIT ?
+  )
+  ORDER BY e.id
+  LIMIT ?
+) q
+  CROSS JOIN executions e
+WHERE e.id=q.id
+ORDER BY q.id;
+
+-- list
+WITH RECURSIVE d(x) AS (
+  SELECT (SELECT n.definition_id FROM executions n WHERE true ORDER BY n.definition_id LIMIT 1)
+  UNION ALL
+  SELECT (SELECT n.definition_id FROM executions n WHERE true AND n.definition_id>d.x ORDER BY n.definition_id LIMIT 1)
+  FROM d
+  WHERE d.x IS NOT NULL
+),
+  k(y) AS (VALUES ('CANCELLED'),('CANCELLED+'),('SUSPENDED'),('SUSPENDED+'),('FAILED'),('FAILED+'))
+SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
+  e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token
+FROM (
+  SELECT e.id AS id
+  FROM d CROSS JOIN k CROSS JOIN executions e
+  WHERE e.id IN (
+    SELECT p.id FROM executions p WHERE p.definition_id=d.x AND p.quorate_list=k.y AND p.id>? AND p.id<x'' ORDER BY p.id LIMIT ?
+  )
+  ORDER BY e.id
+  LIMIT ?
+) q
+  CROSS JOIN executions e
+WHERE e.id=q.id
+ORDER BY q.id;
+
+-- list
+WITH RECURSIVE d(x) AS (
+  SELECT (SELECT n.definition_id FROM executions n WHERE true ORDER BY n.definition_id LIMIT 1)
+  UNION ALL
+  SELECT (SELECT n.definition_id FROM executions n WHERE true AND n.definition_id>d.x ORDER BY n.definition_id LIMIT 1)
+  FROM d
+  WHERE d.x IS NOT NULL
+),
+  k(y) AS (VALUES ('DONE'),('DONE+'),('CANCELLED'),('CANCELLED+'),('FAILED'),('FAILED+'))
 SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
   e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token
 FROM (
@@ -10442,7 +10520,7 @@ WITH RECURSIVE d(x) AS (
   FROM d
   WHERE d.x IS NOT NULL
 ),
-  k(y) AS (VALUES (?))
+  k(y) AS (VALUES ('DONE'),('DONE+'),('CANCELLED'),('CANCELLED+'),('FAILED'),('FAILED+'))
 SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
   e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token
 FROM (
@@ -10470,55 +10548,7 @@ WITH RECURSIVE d(x) AS (
   FROM d
   WHERE d.x IS NOT NULL
 ),
-  k(y) AS (VALUES (?))
-SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
-  e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token
-FROM (
-  SELECT e.id AS id
-  FROM d CROSS JOIN k CROSS JOIN executions e
-  WHERE e.id IN (
-    SELECT p.id FROM executions p WHERE p.definition_id=d.x AND p.quorate_list=k.y AND p.id<x'' ORDER BY p.id LIMIT ?
-  )
-  ORDER BY e.id
-  LIMIT ?
-) q
-  CROSS JOIN executions e
-WHERE e.id=q.id
-ORDER BY q.id;
-
--- list
-WITH RECURSIVE d(x) AS (
-  SELECT (SELECT n.definition_id FROM executions n WHERE true ORDER BY n.definition_id LIMIT 1)
-  UNION ALL
-  SELECT (SELECT n.definition_id FROM executions n WHERE true AND n.definition_id>d.x ORDER BY n.definition_id LIMIT 1)
-  FROM d
-  WHERE d.x IS NOT NULL
-),
-  k(y) AS (VALUES (?))
-SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
-  e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token
-FROM (
-  SELECT e.id AS id
-  FROM d CROSS JOIN k CROSS JOIN executions e
-  WHERE e.id IN (
-    SELECT p.id FROM executions p WHERE p.definition_id=d.x AND p.quorate_list=k.y AND p.id>? AND p.id<x'' ORDER BY p.id LIMIT ?
-  )
-  ORDER BY e.id
-  LIMIT ?
-) q
-  CROSS JOIN executions e
-WHERE e.id=q.id
-ORDER BY q.id;
-
--- list
-WITH RECURSIVE d(x) AS (
-  SELECT (SELECT n.definition_id FROM executions n WHERE true ORDER BY n.definition_id LIMIT 1)
-  UNION ALL
-  SELECT (SELECT n.definition_id FROM executions n WHERE true AND n.definition_id>d.x ORDER BY n.definition_id LIMIT 1)
-  FROM d
-  WHERE d.x IS NOT NULL
-),
-  k(y) AS (VALUES (?))
+  k(y) AS (VALUES ('DONE'),('DONE+'),('CANCELLED'),('CANCELLED+'),('FAILED'),('FAILED+'))
 SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
   e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token,
   (
@@ -10561,32 +10591,38 @@ ORDER BY (
   q.id;
 
 -- list
-WITH d(x) AS (VALUES (?)),k(y) AS (VALUES (?))
+WITH RECURSIVE d(x) AS (
+  SELECT (SELECT n.definition_id FROM executions n WHERE true ORDER BY n.definition_id LIMIT 1)
+  UNION ALL
+  SELECT (SELECT n.definition_id FROM executions n WHERE true AND n.definition_id>d.x ORDER BY n.definition_id LIMIT 1)
+  FROM d
+  WHERE d.x IS NOT NULL
+),
+  k(y) AS (VALUES ('FAILED'),('FAILED+'))
 SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
   e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token
 FROM (
   SELECT e.id AS id
   FROM d CROSS JOIN k CROSS JOIN executions e
   WHERE e.id IN (
-    SELECT p.id
-    FROM executions p
-    WHERE p.definition_id=d.x
-      AND p.quorate_list=k.y
-      AND p.quorate_moved>?
-      AND (p.quorate_moved>=? OR p.commit_token BETWEEN ? AND ?)
-      AND p.id<x''
-    ORDER BY p.quorate_moved DESC,p.id DESC
-    LIMIT ?
+    SELECT p.id FROM executions p WHERE p.definition_id=d.x AND p.quorate_list=k.y AND p.id<x'' ORDER BY p.id LIMIT ?
   )
-  ORDER BY e.quorate_moved DESC,e.id DESC
+  ORDER BY e.id
   LIMIT ?
 ) q
   CROSS JOIN executions e
 WHERE e.id=q.id
-ORDER BY e.quorate_moved DESC,q.id DESC;
+ORDER BY q.id;
 
 -- list
-WITH d(x) AS (VALUES (?)),k(y) AS (VALUES (?))
+WITH RECURSIVE d(x) AS (
+  SELECT (SELECT n.definition_id FROM executions n WHERE true ORDER BY n.definition_id LIMIT 1)
+  UNION ALL
+  SELECT (SELECT n.definition_id FROM executions n WHERE true AND n.definition_id>d.x ORDER BY n.definition_id LIMIT 1)
+  FROM d
+  WHERE d.x IS NOT NULL
+),
+  k(y) AS (VALUES ('PENDING'),('PENDING+'),('RUNNING'),('RUNNING+'),('SUSPENDED'),('SUSPENDED+'),('CANCELLING'),('CANCELLING+'))
 SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
   e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token
 FROM (
@@ -10598,7 +10634,8 @@ FROM (
     WHERE p.definition_id=d.x
       AND p.quorate_list=k.y
       AND p.quorate_moved>?
-      AND (p.quorate_moved>=? OR p.commit_token BETWEEN ? AND ?)
+      AND p.quorate_moved<?
+      AND (p.quorate_moved<? OR p.commit_token<?)
       AND p.id<x''
     ORDER BY p.quorate_moved,p.id
     LIMIT ?
@@ -10611,7 +10648,59 @@ WHERE e.id=q.id
 ORDER BY e.quorate_moved,q.id;
 
 -- list
-WITH d(x) AS (VALUES (?)),k(y) AS (VALUES (?))
+WITH RECURSIVE d(x) AS (
+  SELECT (SELECT n.definition_id FROM executions n WHERE true ORDER BY n.definition_id LIMIT 1)
+  UNION ALL
+  SELECT (SELECT n.definition_id FROM executions n WHERE true AND n.definition_id>d.x ORDER BY n.definition_id LIMIT 1)
+  FROM d
+  WHERE d.x IS NOT NULL
+),
+  k(y) AS (VALUES ('PENDING'),('RUNNING'),('DONE'),('CANCELLED'),('SUSPENDED'),('CANCELLING'),('FAILED'),(''))
+SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
+  e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token
+FROM (
+  SELECT e.id AS id
+  FROM d CROSS JOIN k CROSS JOIN executions e
+  WHERE e.id IN (
+    SELECT p.id FROM executions p WHERE p.definition_id=d.x AND p.quorate_list=k.y AND p.id<x'' ORDER BY p.id LIMIT ?
+  )
+  ORDER BY e.id
+  LIMIT ?
+) q
+  CROSS JOIN executions e
+WHERE e.id=q.id
+ORDER BY q.id;
+
+-- list
+WITH RECURSIVE d(x) AS (
+  SELECT (SELECT n.definition_id FROM executions n WHERE true ORDER BY n.definition_id LIMIT 1)
+  UNION ALL
+  SELECT (SELECT n.definition_id FROM executions n WHERE true AND n.definition_id>d.x ORDER BY n.definition_id LIMIT 1)
+  FROM d
+  WHERE d.x IS NOT NULL
+),
+  k(y) AS (VALUES ('SUSPENDED'),('SUSPENDED+'))
+SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
+  e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token
+FROM (
+  SELECT e.id AS id
+  FROM d CROSS JOIN k CROSS JOIN executions e
+  WHERE e.id IN (
+    SELECT p.id FROM executions p WHERE p.definition_id=d.x AND p.quorate_list=k.y AND p.id<x'' ORDER BY p.id LIMIT ?
+  )
+  ORDER BY e.id
+  LIMIT ?
+) q
+  CROSS JOIN executions e
+WHERE e.id=q.id
+ORDER BY q.id;
+
+-- list
+WITH d(x) AS (VALUES (?)),
+  k(y) AS (
+    VALUES ('PENDING'),('PENDING+'),('RUNNING'),('RUNNING+'),('DONE'),('DONE+'),('CANCELLED'),('CANCELLED+'),('SUSPENDED'),
+      ('SUSPENDED+'),('CANCELLING'),('CANCELLING+'),('FAILED'),('FAILED+'),(''),('+')
+  )
 SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
   e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token
 FROM (
@@ -10632,7 +10721,7 @@ WHERE e.id=q.id
 ORDER BY e.quorate_moved DESC,q.id DESC;
 
 -- list
-WITH d(x) AS (VALUES (?)),k(y) AS (VALUES (?))
+WITH d(x) AS (VALUES (?)),k(y) AS (VALUES ('DONE'),('DONE+'))
 SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
   e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token
 FROM (
@@ -10653,7 +10742,57 @@ WHERE e.id=q.id
 ORDER BY e.quorate_moved,q.id;
 
 -- list
-WITH d(x) AS (VALUES (?)),k(y) AS (VALUES (?))
+WITH d(x) AS (VALUES (?)),k(y) AS (VALUES ('FAILED'),('FAILED+'))
+SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
+  e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token
+FROM (
+  SELECT e.id AS id
+  FROM d CROSS JOIN k CROSS JOIN executions e
+  WHERE e.id IN (
+    SELECT p.id
+    FROM executions p
+    WHERE p.definition_id=d.x
+      AND p.quorate_list=k.y
+      AND p.quorate_moved>?
+      AND (p.quorate_moved>=? OR p.commit_token BETWEEN ? AND ?)
+      AND p.id<x''
+    ORDER BY p.quorate_moved DESC,p.id DESC
+    LIMIT ?
+  )
+  ORDER BY e.quorate_moved DESC,e.id DESC
+  LIMIT ?
+) q
+  CROSS JOIN executions e
+WHERE e.id=q.id
+ORDER BY e.quorate_moved DESC,q.id DESC;
+
+-- list
+WITH d(x) AS (VALUES (?)),k(y) AS (VALUES ('FAILED'),('FAILED+'))
+SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
+  e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token
+FROM (
+  SELECT e.id AS id
+  FROM d CROSS JOIN k CROSS JOIN executions e
+  WHERE e.id IN (
+    SELECT p.id
+    FROM executions p
+    WHERE p.definition_id=d.x
+      AND p.quorate_list=k.y
+      AND p.quorate_moved>?
+      AND (p.quorate_moved>=? OR p.commit_token BETWEEN ? AND ?)
+      AND p.id<x''
+    ORDER BY p.quorate_moved,p.id
+    LIMIT ?
+  )
+  ORDER BY e.quorate_moved,e.id
+  LIMIT ?
+) q
+  CROSS JOIN executions e
+WHERE e.id=q.id
+ORDER BY e.quorate_moved,q.id;
+
+-- list
+WITH d(x) AS (VALUES (?)),k(y) AS (VALUES ('FAILED'),('FAILED+'))
 SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
   e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token,
   (
@@ -10696,7 +10835,7 @@ ORDER BY (
   q.id;
 
 -- list
-WITH d(x) AS (VALUES (?)),k(y) AS (VALUES (?))
+WITH d(x) AS (VALUES (?)),k(y) AS (VALUES ('FAILED'),('FAILED+'))
 SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
   e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token,
   (
@@ -10739,7 +10878,7 @@ ORDER BY (
   q.id DESC;
 
 -- list
-WITH d(x) AS (VALUES (?)),k(y) AS (VALUES (?))
+WITH d(x) AS (VALUES (?)),k(y) AS (VALUES ('FAILED'),('FAILED+'))
 SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
   e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token,
   (
@@ -10782,7 +10921,7 @@ ORDER BY (
   q.id DESC;
 
 -- list
-WITH d(x) AS (VALUES (?)),k(y) AS (VALUES (?))
+WITH d(x) AS (VALUES (?)),k(y) AS (VALUES ('FAILED'),('FAILED+'))
 SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
   e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token,
   (
@@ -10824,13 +10963,77 @@ ORDER BY (
 ),
   q.id;
 
+-- list
+WITH d(x) AS (VALUES (?)),k(y) AS (VALUES ('RUNNING'),('RUNNING+'))
+SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
+  e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token
+FROM (
+  SELECT e.id AS id
+  FROM d CROSS JOIN k CROSS JOIN executions e
+  WHERE e.id IN (
+    SELECT p.id
+    FROM executions p
+    WHERE p.definition_id=d.x
+      AND p.quorate_list=k.y
+      AND p.quorate_moved>?
+      AND (p.quorate_moved>=? OR p.commit_token BETWEEN ? AND ?)
+      AND p.id<x''
+    ORDER BY p.quorate_moved,p.id
+    LIMIT ?
+  )
+  ORDER BY e.quorate_moved,e.id
+  LIMIT ?
+) q
+  CROSS JOIN executions e
+WHERE e.id=q.id
+ORDER BY e.quorate_moved,q.id;
+
+-- list
+WITH d(x) AS (VALUES (?)),k(y) AS (VALUES ('RUNNING'),('RUNNING+'))
+SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
+  e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token
+FROM (
+  SELECT e.id AS id
+  FROM d CROSS JOIN k CROSS JOIN executions e
+  WHERE e.id IN (
+    SELECT p.id
+    FROM executions p
+    WHERE p.definition_id=d.x AND p.quorate_list=k.y AND p.id<x''
+    ORDER BY p.quorate_moved DESC,p.id DESC
+    LIMIT ?
+  )
+  ORDER BY e.quorate_moved DESC,e.id DESC
+  LIMIT ?
+) q
+  CROSS JOIN executions e
+WHERE e.id=q.id
+ORDER BY e.quorate_moved DESC,q.id DESC;
+
+-- list
+WITH d(x) AS (VALUES (?)),k(y) AS (VALUES ('SUSPENDED'),('SUSPENDED+'))
+SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
+  e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token
+FROM (
+  SELECT e.id AS id
+  FROM d CROSS JOIN k CROSS JOIN executions e
+  WHERE e.id IN (
+    SELECT p.id
+    FROM executions p
+    WHERE p.definition_id=d.x AND p.quorate_list=k.y AND p.id<x''
+    ORDER BY p.quorate_moved DESC,p.id DESC
+    LIMIT ?
+  )
+  ORDER BY e.quorate_moved DESC,e.id DESC
+  LIMIT ?
+) q
+  CROSS JOIN executions e
+WHERE e.id=q.id
+ORDER BY e.quorate_moved DESC,q.id DESC;
+
 -- list and load (rqlite)
-SELECT count(*) AS joined_rows,group_concat(ifnull(id,char(0)),'') AS id,
-  group_concat(ifnull(definition_id,char(0)),'') AS definition_id,group_concat(ifnull(version,''),'') AS version,
-  group_concat(ifnull(list,char(0)),'') AS list,group_concat(ifnull(summary,char(0)),'') AS summary,
-  group_concat(ifnull(created,''),'') AS created,group_concat(ifnull(moved,''),'') AS moved,
-  group_concat(ifnull(token,char(0)),'') AS token,group_concat(ifnull(data,char(0)),'') AS data,
-  group_concat(ifnull(withheld,''),'') AS withheld
+SELECT count(*)||''||group_concat(ifnull(id,char(0)),'')||''||group_concat(
+  ifnull(definition_id,char(0)),''
+)||''||group_concat(ifnull(version,''),'')||''||group_concat(ifnull(list,char(0)),'')||''||group_concat(ifnull(summary,char(0)),'')||''||group_concat(ifnull(created,''),'')||''||group_concat(ifnull(moved,''),'')||''||group_concat(ifnull(token,char(0)),'')||''||group_concat(ifnull(data,char(0)),'')||''||group_concat(ifnull(withheld,''),'') AS joined_rows
 FROM (
   SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,'' AS summary,
     e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token,
@@ -10855,12 +11058,9 @@ FROM (
 );
 
 -- list and load (rqlite)
-SELECT count(*) AS joined_rows,group_concat(ifnull(id,char(0)),'') AS id,
-  group_concat(ifnull(definition_id,char(0)),'') AS definition_id,group_concat(ifnull(version,''),'') AS version,
-  group_concat(ifnull(list,char(0)),'') AS list,group_concat(ifnull(summary,char(0)),'') AS summary,
-  group_concat(ifnull(created,''),'') AS created,group_concat(ifnull(moved,''),'') AS moved,
-  group_concat(ifnull(token,char(0)),'') AS token,group_concat(ifnull(data,char(0)),'') AS data,
-  group_concat(ifnull(withheld,''),'') AS withheld
+SELECT count(*)||''||group_concat(ifnull(id,char(0)),'')||''||group_concat(
+  ifnull(definition_id,char(0)),''
+)||''||group_concat(ifnull(version,''),'')||''||group_concat(ifnull(list,char(0)),'')||''||group_concat(ifnull(summary,char(0)),'')||''||group_concat(ifnull(created,''),'')||''||group_concat(ifnull(moved,''),'')||''||group_concat(ifnull(token,char(0)),'')||''||group_concat(ifnull(data,char(0)),'')||''||group_concat(ifnull(withheld,''),'') AS joined_rows
 FROM (
   SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,'' AS summary,
     e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token,
@@ -10884,12 +11084,9 @@ FROM (
 );
 
 -- list and load (rqlite)
-SELECT count(*) AS joined_rows,group_concat(ifnull(id,char(0)),'') AS id,
-  group_concat(ifnull(definition_id,char(0)),'') AS definition_id,group_concat(ifnull(version,''),'') AS version,
-  group_concat(ifnull(list,char(0)),'') AS list,group_concat(ifnull(summary,char(0)),'') AS summary,
-  group_concat(ifnull(created,''),'') AS created,group_concat(ifnull(moved,''),'') AS moved,
-  group_concat(ifnull(token,char(0)),'') AS token,group_concat(ifnull(data,char(0)),'') AS data,
-  group_concat(ifnull(withheld,''),'') AS withheld
+SELECT count(*)||''||group_concat(ifnull(id,char(0)),'')||''||group_concat(
+  ifnull(definition_id,char(0)),''
+)||''||group_concat(ifnull(version,''),'')||''||group_concat(ifnull(list,char(0)),'')||''||group_concat(ifnull(summary,char(0)),'')||''||group_concat(ifnull(created,''),'')||''||group_concat(ifnull(moved,''),'')||''||group_concat(ifnull(token,char(0)),'')||''||group_concat(ifnull(data,char(0)),'')||''||group_concat(ifnull(withheld,''),'') AS joined_rows
 FROM (
   SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,'' AS summary,
     e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token,
@@ -10913,195 +11110,150 @@ FROM (
 );
 
 -- list and load (rqlite)
-SELECT count(*) AS joined_rows,group_concat(ifnull(id,char(0)),'') AS id,
-  group_concat(ifnull(definition_id,char(0)),'') AS definition_id,group_concat(ifnull(version,''),'') AS version,
-  group_concat(ifnull(list,char(0)),'') AS list,group_concat(ifnull(summary,char(0)),'') AS summary,
-  group_concat(ifnull(created,''),'') AS created,group_concat(ifnull(moved,''),'') AS moved,
-  group_concat(ifnull(token,char(0)),'') AS token,group_concat(ifnull(data,char(0)),'') AS data,
-  group_concat(ifnull(withheld,''),'') AS withheld
+SELECT count(*)||''||group_concat(ifnull(id,char(0)),'')||''||group_concat(
+  ifnull(definition_id,char(0)),''
+)||''||group_concat(ifnull(version,''),'')||''||group_concat(ifnull(list,char(0)),'')||''||group_concat(ifnull(summary,char(0)),'')||''||group_concat(ifnull(created,''),'')||''||group_concat(ifnull(moved,''),'')||''||group_concat(ifnull(token,char(0)),'')||''||group_concat(ifnull(data,char(0)),'')||''||group_concat(ifnull(withheld,''),'') AS joined_rows
 FROM (
   SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,'' AS summary,
     e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token,
     CASE WHEN octet_length(e.data)<=… THEN e.data END AS data,
     CASE WHEN octet_length(e.data)>… THEN octet_length(e.data) END AS withheld
-  FROM (
-    SELECT e.id AS id
-    FROM quorate_keys l CROSS JOIN executions e
-    WHERE e.id=l.execution_id
-      AND l.name=(
-        SELECT f.name FROM quorate_fields f WHERE f.definition_id=? AND f.field=? AND f.ready=1 ORDER BY f.is_unique DESC LIMIT 1
-      )
-      AND l.value=?
-      AND e.definition_id=?
-      AND l.execution_id<?
-      AND (
-        SELECT 1
-        FROM quorate_labels t
-        WHERE t.execution_id=l.execution_id
-          AND t.name||''='.expires'
-          AND CASE
-            WHEN t.value BETWEEN '0' AND ?
-              THEN (
-                SELECT CASE WHEN json_valid(CAST(u.data AS TEXT)) THEN json_extract(CAST(u.data AS TEXT),'$."expires_at"') END
-                FROM executions u
-                WHERE u.id=t.execution_id
-              )<=?
-            ELSE false
-          END
-      ) IS NULL
-    ORDER BY l.execution_id DESC
-    LIMIT ?
-  ) q
-    CROSS JOIN executions e
-  WHERE e.id=q.id
-  ORDER BY q.id DESC
+  FROM quorate_keys l CROSS JOIN executions e
+  WHERE e.id=l.execution_id
+    AND l.name=(
+      SELECT f.name FROM quorate_fields f WHERE f.definition_id=? AND f.field=? AND f.ready=1 ORDER BY f.is_unique DESC LIMIT 1
+    )
+    AND l.value=?
+    AND e.definition_id=?
+    AND l.execution_id<?
+    AND (
+      SELECT 1
+      FROM quorate_labels t
+      WHERE t.execution_id=l.execution_id
+        AND t.name||''='.expires'
+        AND CASE
+          WHEN t.value BETWEEN '0' AND ?
+            THEN (
+              SELECT CASE WHEN json_valid(CAST(u.data AS TEXT)) THEN json_extract(CAST(u.data AS TEXT),'$."expires_at"') END
+              FROM executions u
+              WHERE u.id=t.execution_id
+            )<=?
+          ELSE false
+        END
+    ) IS NULL
+  ORDER BY l.execution_id DESC
+  LIMIT ?
 );
 
 -- list and load (rqlite)
-SELECT count(*) AS joined_rows,group_concat(ifnull(id,char(0)),'') AS id,
-  group_concat(ifnull(definition_id,char(0)),'') AS definition_id,group_concat(ifnull(version,''),'') AS version,
-  group_concat(ifnull(list,char(0)),'') AS list,group_concat(ifnull(summary,char(0)),'') AS summary,
-  group_concat(ifnull(created,''),'') AS created,group_concat(ifnull(moved,''),'') AS moved,
-  group_concat(ifnull(token,char(0)),'') AS token,group_concat(ifnull(data,char(0)),'') AS data,
-  group_concat(ifnull(withheld,''),'') AS withheld
+SELECT count(*)||''||group_concat(ifnull(id,char(0)),'')||''||group_concat(
+  ifnull(definition_id,char(0)),''
+)||''||group_concat(ifnull(version,''),'')||''||group_concat(ifnull(list,char(0)),'')||''||group_concat(ifnull(summary,char(0)),'')||''||group_concat(ifnull(created,''),'')||''||group_concat(ifnull(moved,''),'')||''||group_concat(ifnull(token,char(0)),'')||''||group_concat(ifnull(data,char(0)),'')||''||group_concat(ifnull(withheld,''),'') AS joined_rows
 FROM (
   SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,'' AS summary,
     e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token,
     CASE WHEN octet_length(e.data)<=… THEN e.data END AS data,
     CASE WHEN octet_length(e.data)>… THEN octet_length(e.data) END AS withheld
-  FROM (
-    SELECT e.id AS id
-    FROM quorate_keys l CROSS JOIN executions e
-    WHERE e.id=l.execution_id
-      AND l.name=(
-        SELECT f.name FROM quorate_fields f WHERE f.definition_id=? AND f.field=? AND f.ready=1 ORDER BY f.is_unique DESC LIMIT 1
-      )
-      AND l.value=?
-      AND e.definition_id=?
-      AND l.execution_id<x''
-      AND (
-        SELECT 1
-        FROM quorate_labels t
-        WHERE t.execution_id=l.execution_id
-          AND t.name||''='.expires'
-          AND CASE
-            WHEN t.value BETWEEN '0' AND ?
-              THEN (
-                SELECT CASE WHEN json_valid(CAST(u.data AS TEXT)) THEN json_extract(CAST(u.data AS TEXT),'$."expires_at"') END
-                FROM executions u
-                WHERE u.id=t.execution_id
-              )<=?
-            ELSE false
-          END
-      ) IS NULL
-    ORDER BY l.execution_id DESC
-    LIMIT ?
-  ) q
-    CROSS JOIN executions e
-  WHERE e.id=q.id
-  ORDER BY q.id DESC
+  FROM quorate_keys l CROSS JOIN executions e
+  WHERE e.id=l.execution_id
+    AND l.name=(
+      SELECT f.name FROM quorate_fields f WHERE f.definition_id=? AND f.field=? AND f.ready=1 ORDER BY f.is_unique DESC LIMIT 1
+    )
+    AND l.value=?
+    AND e.definition_id=?
+    AND l.execution_id<x''
+    AND (
+      SELECT 1
+      FROM quorate_labels t
+      WHERE t.execution_id=l.execution_id
+        AND t.name||''='.expires'
+        AND CASE
+          WHEN t.value BETWEEN '0' AND ?
+            THEN (
+              SELECT CASE WHEN json_valid(CAST(u.data AS TEXT)) THEN json_extract(CAST(u.data AS TEXT),'$."expires_at"') END
+              FROM executions u
+              WHERE u.id=t.execution_id
+            )<=?
+          ELSE false
+        END
+    ) IS NULL
+  ORDER BY l.execution_id DESC
+  LIMIT ?
 );
 
 -- list and load (rqlite)
-SELECT count(*) AS joined_rows,group_concat(ifnull(id,char(0)),'') AS id,
-  group_concat(ifnull(definition_id,char(0)),'') AS definition_id,group_concat(ifnull(version,''),'') AS version,
-  group_concat(ifnull(list,char(0)),'') AS list,group_concat(ifnull(summary,char(0)),'') AS summary,
-  group_concat(ifnull(created,''),'') AS created,group_concat(ifnull(moved,''),'') AS moved,
-  group_concat(ifnull(token,char(0)),'') AS token,group_concat(ifnull(data,char(0)),'') AS data,
-  group_concat(ifnull(withheld,''),'') AS withheld
+SELECT count(*)||''||group_concat(ifnull(id,char(0)),'')||''||group_concat(
+  ifnull(definition_id,char(0)),''
+)||''||group_concat(ifnull(version,''),'')||''||group_concat(ifnull(list,char(0)),'')||''||group_concat(ifnull(summary,char(0)),'')||''||group_concat(ifnull(created,''),'')||''||group_concat(ifnull(moved,''),'')||''||group_concat(ifnull(token,char(0)),'')||''||group_concat(ifnull(data,char(0)),'')||''||group_concat(ifnull(withheld,''),'') AS joined_rows
 FROM (
   SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,'' AS summary,
     e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token,
     CASE WHEN octet_length(e.data)<=… THEN e.data END AS data,
     CASE WHEN octet_length(e.data)>… THEN octet_length(e.data) END AS withheld
-  FROM (
-    SELECT e.id AS id
-    FROM quorate_keys l CROSS JOIN executions e
-    WHERE e.id=l.execution_id
-      AND l.name=(
-        SELECT f.name FROM quorate_fields f WHERE f.definition_id=? AND f.field=? AND f.ready=1 ORDER BY f.is_unique DESC LIMIT 1
-      )
-      AND l.value=?
-      AND e.definition_id=?
-      AND l.execution_id<x''
-    ORDER BY l.execution_id
-    LIMIT ?
-  ) q
-    CROSS JOIN executions e
-  WHERE e.id=q.id
-  ORDER BY q.id
+  FROM quorate_keys l CROSS JOIN executions e
+  WHERE e.id=l.execution_id
+    AND l.name=(
+      SELECT f.name FROM quorate_fields f WHERE f.definition_id=? AND f.field=? AND f.ready=1 ORDER BY f.is_unique DESC LIMIT 1
+    )
+    AND l.value=?
+    AND e.definition_id=?
+    AND l.execution_id<x''
+  ORDER BY l.execution_id
+  LIMIT ?
 );
 
 -- list and load (rqlite)
-SELECT count(*) AS joined_rows,group_concat(ifnull(id,char(0)),'') AS id,
-  group_concat(ifnull(definition_id,char(0)),'') AS definition_id,group_concat(ifnull(version,''),'') AS version,
-  group_concat(ifnull(list,char(0)),'') AS list,group_concat(ifnull(summary,char(0)),'') AS summary,
-  group_concat(ifnull(created,''),'') AS created,group_concat(ifnull(moved,''),'') AS moved,
-  group_concat(ifnull(token,char(0)),'') AS token,group_concat(ifnull(data,char(0)),'') AS data,
-  group_concat(ifnull(withheld,''),'') AS withheld
+SELECT count(*)||''||group_concat(ifnull(id,char(0)),'')||''||group_concat(
+  ifnull(definition_id,char(0)),''
+)||''||group_concat(ifnull(version,''),'')||''||group_concat(ifnull(list,char(0)),'')||''||group_concat(ifnull(summary,char(0)),'')||''||group_concat(ifnull(created,''),'')||''||group_concat(ifnull(moved,''),'')||''||group_concat(ifnull(token,char(0)),'')||''||group_concat(ifnull(data,char(0)),'')||''||group_concat(ifnull(withheld,''),'') AS joined_rows
 FROM (
   SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,'' AS summary,
     e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token,
     CASE WHEN octet_length(e.data)<=… THEN e.data END AS data,
     CASE WHEN octet_length(e.data)>… THEN octet_length(e.data) END AS withheld
-  FROM (
-    SELECT e.id AS id
-    FROM quorate_keys l CROSS JOIN executions e
-    WHERE e.id=l.execution_id
-      AND l.name=(
-        SELECT f.name FROM quorate_fields f WHERE f.definition_id=? AND f.field=? AND f.ready=1 ORDER BY f.is_unique DESC LIMIT 1
-      )
-      AND l.value=?
-      AND e.definition_id=?
-      AND l.execution_id>?
-      AND l.execution_id<x''
-    ORDER BY l.execution_id
-    LIMIT ?
-  ) q
-    CROSS JOIN executions e
-  WHERE e.id=q.id
-  ORDER BY q.id
+  FROM quorate_keys l CROSS JOIN executions e
+  WHERE e.id=l.execution_id
+    AND l.name=(
+      SELECT f.name FROM quorate_fields f WHERE f.definition_id=? AND f.field=? AND f.ready=1 ORDER BY f.is_unique DESC LIMIT 1
+    )
+    AND l.value=?
+    AND e.definition_id=?
+    AND l.execution_id>?
+    AND l.execution_id<x''
+  ORDER BY l.execution_id
+  LIMIT ?
 );
 
 -- list and load (rqlite)
-SELECT count(*) AS joined_rows,group_concat(ifnull(id,char(0)),'') AS id,
-  group_concat(ifnull(definition_id,char(0)),'') AS definition_id,group_concat(ifnull(version,''),'') AS version,
-  group_concat(ifnull(list,char(0)),'') AS list,group_concat(ifnull(summary,char(0)),'') AS summary,
-  group_concat(ifnull(created,''),'') AS created,group_concat(ifnull(moved,''),'') AS moved,
-  group_concat(ifnull(token,char(0)),'') AS token,group_concat(ifnull(data,char(0)),'') AS data,
-  group_concat(ifnull(withheld,''),'') AS withheld
+SELECT count(*)||''||group_concat(ifnull(id,char(0)),'')||''||group_concat(
+  ifnull(definition_id,char(0)),''
+)||''||group_concat(ifnull(version,''),'')||''||group_concat(ifnull(list,char(0)),'')||''||group_concat(ifnull(summary,char(0)),'')||''||group_concat(ifnull(created,''),'')||''||group_concat(ifnull(moved,''),'')||''||group_concat(ifnull(token,char(0)),'')||''||group_concat(ifnull(data,char(0)),'')||''||group_concat(ifnull(withheld,''),'') AS joined_rows
 FROM (
   SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,'' AS summary,
     e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token,
     CASE WHEN octet_length(e.data)<=… THEN e.data END AS data,
     CASE WHEN octet_length(e.data)>… THEN octet_length(e.data) END AS withheld
-  FROM (
-    SELECT e.id AS id
-    FROM quorate_labels l CROSS JOIN executions e
-    WHERE e.id=l.execution_id
-      AND l.name=?
-      AND l.value=?
-      AND EXISTS(
-        SELECT 1
-        FROM quorate_keys o
-        WHERE o.execution_id=l.execution_id
-          AND o.name=(
-            SELECT f.name
-            FROM quorate_fields f
-            WHERE f.definition_id=? AND f.field=? AND f.ready=1
-            ORDER BY f.is_unique DESC
-            LIMIT 1
-          )
-          AND o.value=?
-      )
-      AND e.definition_id=?
-      AND l.execution_id<x''
-    ORDER BY l.execution_id
-    LIMIT ?
-  ) q
-    CROSS JOIN executions e
-  WHERE e.id=q.id
-  ORDER BY q.id
+  FROM quorate_labels l CROSS JOIN executions e
+  WHERE e.id=l.execution_id
+    AND l.name=?
+    AND l.value=?
+    AND EXISTS(
+      SELECT 1
+      FROM quorate_keys o
+      WHERE o.execution_id=l.execution_id
+        AND o.name=(
+          SELECT f.name
+          FROM quorate_fields f
+          WHERE f.definition_id=? AND f.field=? AND f.ready=1
+          ORDER BY f.is_unique DESC
+          LIMIT 1
+        )
+        AND o.value=?
+    )
+    AND e.definition_id=?
+    AND l.execution_id<x''
+  ORDER BY l.execution_id
+  LIMIT ?
 );
 
 -- list and load (sqlite)
@@ -11165,152 +11317,115 @@ ORDER BY q.id DESC;
 -- list and load (sqlite)
 SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,'' AS summary,
   e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token,e.data AS data
-FROM (
-  SELECT e.id AS id
-  FROM quorate_keys l CROSS JOIN executions e
-  WHERE e.id=l.execution_id
-    AND l.name=(
-      SELECT f.name FROM quorate_fields f WHERE f.definition_id=? AND f.field=? AND f.ready=1 ORDER BY f.is_unique DESC LIMIT 1
-    )
-    AND l.value=?
-    AND e.definition_id=?
-    AND l.execution_id<?
-    AND (
-      SELECT 1
-      FROM quorate_labels t
-      WHERE t.execution_id=l.execution_id
-        AND t.name||''='.expires'
-        AND CASE
-          WHEN t.value BETWEEN '0' AND ?
-            THEN (
-              SELECT CASE WHEN json_valid(CAST(u.data AS TEXT)) THEN json_extract(CAST(u.data AS TEXT),'$."expires_at"') END
-              FROM executions u
-              WHERE u.id=t.execution_id
-            )<=?
-          ELSE false
-        END
-    ) IS NULL
-  ORDER BY l.execution_id DESC
-  LIMIT ?
-) q
-  CROSS JOIN executions e
-WHERE e.id=q.id
-ORDER BY q.id DESC;
+FROM quorate_keys l CROSS JOIN executions e
+WHERE e.id=l.execution_id
+  AND l.name=(
+    SELECT f.name FROM quorate_fields f WHERE f.definition_id=? AND f.field=? AND f.ready=1 ORDER BY f.is_unique DESC LIMIT 1
+  )
+  AND l.value=?
+  AND e.definition_id=?
+  AND l.execution_id<?
+  AND (
+    SELECT 1
+    FROM quorate_labels t
+    WHERE t.execution_id=l.execution_id
+      AND t.name||''='.expires'
+      AND CASE
+        WHEN t.value BETWEEN '0' AND ?
+          THEN (
+            SELECT CASE WHEN json_valid(CAST(u.data AS TEXT)) THEN json_extract(CAST(u.data AS TEXT),'$."expires_at"') END
+            FROM executions u
+            WHERE u.id=t.execution_id
+          )<=?
+        ELSE false
+      END
+  ) IS NULL
+ORDER BY l.execution_id DESC
+LIMIT ?;
 
 -- list and load (sqlite)
 SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,'' AS summary,
   e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token,e.data AS data
-FROM (
-  SELECT e.id AS id
-  FROM quorate_keys l CROSS JOIN executions e
-  WHERE e.id=l.execution_id
-    AND l.name=(
-      SELECT f.name FROM quorate_fields f WHERE f.definition_id=? AND f.field=? AND f.ready=1 ORDER BY f.is_unique DESC LIMIT 1
-    )
-    AND l.value=?
-    AND e.definition_id=?
-    AND l.execution_id<x''
-    AND (
-      SELECT 1
-      FROM quorate_labels t
-      WHERE t.execution_id=l.execution_id
-        AND t.name||''='.expires'
-        AND CASE
-          WHEN t.value BETWEEN '0' AND ?
-            THEN (
-              SELECT CASE WHEN json_valid(CAST(u.data AS TEXT)) THEN json_extract(CAST(u.data AS TEXT),'$."expires_at"') END
-              FROM executions u
-              WHERE u.id=t.execution_id
-            )<=?
-          ELSE false
-        END
-    ) IS NULL
-  ORDER BY l.execution_id DESC
-  LIMIT ?
-) q
-  CROSS JOIN executions e
-WHERE e.id=q.id
-ORDER BY q.id DESC;
+FROM quorate_keys l CROSS JOIN executions e
+WHERE e.id=l.execution_id
+  AND l.name=(
+    SELECT f.name FROM quorate_fields f WHERE f.definition_id=? AND f.field=? AND f.ready=1 ORDER BY f.is_unique DESC LIMIT 1
+  )
+  AND l.value=?
+  AND e.definition_id=?
+  AND l.execution_id<x''
+  AND (
+    SELECT 1
+    FROM quorate_labels t
+    WHERE t.execution_id=l.execution_id
+      AND t.name||''='.expires'
+      AND CASE
+        WHEN t.value BETWEEN '0' AND ?
+          THEN (
+            SELECT CASE WHEN json_valid(CAST(u.data AS TEXT)) THEN json_extract(CAST(u.data AS TEXT),'$."expires_at"') END
+            FROM executions u
+            WHERE u.id=t.execution_id
+          )<=?
+        ELSE false
+      END
+  ) IS NULL
+ORDER BY l.execution_id DESC
+LIMIT ?;
 
 -- list and load (sqlite)
 SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,'' AS summary,
   e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token,e.data AS data
-FROM (
-  SELECT e.id AS id
-  FROM quorate_keys l CROSS JOIN executions e
-  WHERE e.id=l.execution_id
-    AND l.name=(
-      SELECT f.name FROM quorate_fields f WHERE f.definition_id=? AND f.field=? AND f.ready=1 ORDER BY f.is_unique DESC LIMIT 1
-    )
-    AND l.value=?
-    AND e.definition_id=?
-    AND l.execution_id<x''
-  ORDER BY l.execution_id
-  LIMIT ?
-) q
-  CROSS JOIN executions e
-WHERE e.id=q.id
-ORDER BY q.id;
+FROM quorate_keys l CROSS JOIN executions e
+WHERE e.id=l.execution_id
+  AND l.name=(
+    SELECT f.name FROM quorate_fields f WHERE f.definition_id=? AND f.field=? AND f.ready=1 ORDER BY f.is_unique DESC LIMIT 1
+  )
+  AND l.value=?
+  AND e.definition_id=?
+  AND l.execution_id<x''
+ORDER BY l.execution_id
+LIMIT ?;
 
 -- list and load (sqlite)
 SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,'' AS summary,
   e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token,e.data AS data
-FROM (
-  SELECT e.id AS id
-  FROM quorate_keys l CROSS JOIN executions e
-  WHERE e.id=l.execution_id
-    AND l.name=(
-      SELECT f.name FROM quorate_fields f WHERE f.definition_id=? AND f.field=? AND f.ready=1 ORDER BY f.is_unique DESC LIMIT 1
-    )
-    AND l.value=?
-    AND e.definition_id=?
-    AND l.execution_id>?
-    AND l.execution_id<x''
-  ORDER BY l.execution_id
-  LIMIT ?
-) q
-  CROSS JOIN executions e
-WHERE e.id=q.id
-ORDER BY q.id;
+FROM quorate_keys l CROSS JOIN executions e
+WHERE e.id=l.execution_id
+  AND l.name=(
+    SELECT f.name FROM quorate_fields f WHERE f.definition_id=? AND f.field=? AND f.ready=1 ORDER BY f.is_unique DESC LIMIT 1
+  )
+  AND l.value=?
+  AND e.definition_id=?
+  AND l.execution_id>?
+  AND l.execution_id<x''
+ORDER BY l.execution_id
+LIMIT ?;
 
 -- list and load (sqlite)
 SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,'' AS summary,
   e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token,e.data AS data
-FROM (
-  SELECT e.id AS id
-  FROM quorate_labels l CROSS JOIN executions e
-  WHERE e.id=l.execution_id
-    AND l.name=?
-    AND l.value=?
-    AND EXISTS(
-      SELECT 1
-      FROM quorate_keys o
-      WHERE o.execution_id=l.execution_id
-        AND o.name=(
-          SELECT f.name
-          FROM quorate_fields f
-          WHERE f.definition_id=? AND f.field=? AND f.ready=1
-          ORDER BY f.is_unique DESC
-          LIMIT 1
-        )
-        AND o.value=?
-    )
-    AND e.definition_id=?
-    AND l.execution_id<x''
-  ORDER BY l.execution_id
-  LIMIT ?
-) q
-  CROSS JOIN executions e
-WHERE e.id=q.id
-ORDER BY q.id;
+FROM quorate_labels l CROSS JOIN executions e
+WHERE e.id=l.execution_id
+  AND l.name=?
+  AND l.value=?
+  AND EXISTS(
+    SELECT 1
+    FROM quorate_keys o
+    WHERE o.execution_id=l.execution_id
+      AND o.name=(
+        SELECT f.name FROM quorate_fields f WHERE f.definition_id=? AND f.field=? AND f.ready=1 ORDER BY f.is_unique DESC LIMIT 1
+      )
+      AND o.value=?
+  )
+  AND e.definition_id=?
+  AND l.execution_id<x''
+ORDER BY l.execution_id
+LIMIT ?;
 
 -- list and load by key (rqlite)
-SELECT count(*) AS joined_rows,group_concat(ifnull(id,char(0)),'') AS id,
-  group_concat(ifnull(definition_id,char(0)),'') AS definition_id,group_concat(ifnull(version,''),'') AS version,
-  group_concat(ifnull(list,char(0)),'') AS list,group_concat(ifnull(summary,char(0)),'') AS summary,
-  group_concat(ifnull(created,''),'') AS created,group_concat(ifnull(moved,''),'') AS moved,
-  group_concat(ifnull(token,char(0)),'') AS token,group_concat(ifnull(data,char(0)),'') AS data,
-  group_concat(ifnull(withheld,''),'') AS withheld,group_concat(ifnull(sort_key,char(0)),'') AS sort_key
+SELECT count(*)||''||group_concat(ifnull(id,char(0)),'')||''||group_concat(
+  ifnull(definition_id,char(0)),''
+)||''||group_concat(ifnull(version,''),'')||''||group_concat(ifnull(list,char(0)),'')||''||group_concat(ifnull(summary,char(0)),'')||''||group_concat(ifnull(created,''),'')||''||group_concat(ifnull(moved,''),'')||''||group_concat(ifnull(token,char(0)),'')||''||group_concat(ifnull(data,char(0)),'')||''||group_concat(ifnull(withheld,''),'')||''||group_concat(ifnull(sort_key,char(0)),'') AS joined_rows
 FROM (
   SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,'' AS summary,
     e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token,
@@ -11349,12 +11464,9 @@ FROM (
 );
 
 -- list and load by key (rqlite)
-SELECT count(*) AS joined_rows,group_concat(ifnull(id,char(0)),'') AS id,
-  group_concat(ifnull(definition_id,char(0)),'') AS definition_id,group_concat(ifnull(version,''),'') AS version,
-  group_concat(ifnull(list,char(0)),'') AS list,group_concat(ifnull(summary,char(0)),'') AS summary,
-  group_concat(ifnull(created,''),'') AS created,group_concat(ifnull(moved,''),'') AS moved,
-  group_concat(ifnull(token,char(0)),'') AS token,group_concat(ifnull(data,char(0)),'') AS data,
-  group_concat(ifnull(withheld,''),'') AS withheld,group_concat(ifnull(sort_key,char(0)),'') AS sort_key
+SELECT count(*)||''||group_concat(ifnull(id,char(0)),'')||''||group_concat(
+  ifnull(definition_id,char(0)),''
+)||''||group_concat(ifnull(version,''),'')||''||group_concat(ifnull(list,char(0)),'')||''||group_concat(ifnull(summary,char(0)),'')||''||group_concat(ifnull(created,''),'')||''||group_concat(ifnull(moved,''),'')||''||group_concat(ifnull(token,char(0)),'')||''||group_concat(ifnull(data,char(0)),'')||''||group_concat(ifnull(withheld,''),'')||''||group_concat(ifnull(sort_key,char(0)),'') AS joined_rows
 FROM (
   SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,'' AS summary,
     e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token,
@@ -11393,12 +11505,9 @@ FROM (
 );
 
 -- list and load by key (rqlite)
-SELECT count(*) AS joined_rows,group_concat(ifnull(id,char(0)),'') AS id,
-  group_concat(ifnull(definition_id,char(0)),'') AS definition_id,group_concat(ifnull(version,''),'') AS version,
-  group_concat(ifnull(list,char(0)),'') AS list,group_concat(ifnull(summary,char(0)),'') AS summary,
-  group_concat(ifnull(created,''),'') AS created,group_concat(ifnull(moved,''),'') AS moved,
-  group_concat(ifnull(token,char(0)),'') AS token,group_concat(ifnull(data,char(0)),'') AS data,
-  group_concat(ifnull(withheld,''),'') AS withheld,group_concat(ifnull(sort_key,char(0)),'') AS sort_key
+SELECT count(*)||''||group_concat(ifnull(id,char(0)),'')||''||group_concat(
+  ifnull(definition_id,char(0)),''
+)||''||group_concat(ifnull(version,''),'')||''||group_concat(ifnull(list,char(0)),'')||''||group_concat(ifnull(summary,char(0)),'')||''||group_concat(ifnull(created,''),'')||''||group_concat(ifnull(moved,''),'')||''||group_concat(ifnull(token,char(0)),'')||''||group_concat(ifnull(data,char(0)),'')||''||group_concat(ifnull(withheld,''),'')||''||group_concat(ifnull(sort_key,char(0)),'') AS joined_rows
 FROM (
   SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,'' AS summary,
     e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token,
@@ -11437,12 +11546,9 @@ FROM (
 );
 
 -- list and load by key (rqlite)
-SELECT count(*) AS joined_rows,group_concat(ifnull(id,char(0)),'') AS id,
-  group_concat(ifnull(definition_id,char(0)),'') AS definition_id,group_concat(ifnull(version,''),'') AS version,
-  group_concat(ifnull(list,char(0)),'') AS list,group_concat(ifnull(summary,char(0)),'') AS summary,
-  group_concat(ifnull(created,''),'') AS created,group_concat(ifnull(moved,''),'') AS moved,
-  group_concat(ifnull(token,char(0)),'') AS token,group_concat(ifnull(data,char(0)),'') AS data,
-  group_concat(ifnull(withheld,''),'') AS withheld,group_concat(ifnull(sort_key,char(0)),'') AS sort_key
+SELECT count(*)||''||group_concat(ifnull(id,char(0)),'')||''||group_concat(
+  ifnull(definition_id,char(0)),''
+)||''||group_concat(ifnull(version,''),'')||''||group_concat(ifnull(list,char(0)),'')||''||group_concat(ifnull(summary,char(0)),'')||''||group_concat(ifnull(created,''),'')||''||group_concat(ifnull(moved,''),'')||''||group_concat(ifnull(token,char(0)),'')||''||group_concat(ifnull(data,char(0)),'')||''||group_concat(ifnull(withheld,''),'')||''||group_concat(ifnull(sort_key,char(0)),'') AS joined_rows
 FROM (
   SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,'' AS summary,
     e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token,
@@ -11740,10 +11846,7 @@ SELECT e.id AS id,e.version AS version,e.commit_token AS token,e.definition_id A
 FROM w CROSS JOIN executions e ON e.id=w.id;
 
 -- load (rqlite)
-SELECT count(*) AS joined_rows,group_concat(ifnull(id,char(0)),'') AS id,group_concat(ifnull(version,''),'') AS version,
-  group_concat(ifnull(token,char(0)),'') AS token,group_concat(ifnull(definition,char(0)),'') AS definition,
-  group_concat(ifnull(created,''),'') AS created,group_concat(ifnull(moved,''),'') AS moved,
-  group_concat(ifnull(data,char(0)),'') AS data,group_concat(ifnull(withheld,''),'') AS withheld
+SELECT count(*)||''||group_concat(ifnull(id,char(0)),'')||''||group_concat(ifnull(version,''),'')||''||group_concat(ifnull(token,char(0)),'')||''||group_concat(ifnull(definition,char(0)),'')||''||group_concat(ifnull(created,''),'')||''||group_concat(ifnull(moved,''),'')||''||group_concat(ifnull(data,char(0)),'')||''||group_concat(ifnull(withheld,''),'') AS joined_rows
 FROM (
   WITH w(id) AS (VALUES (?))
   SELECT e.id AS id,e.version AS version,e.commit_token AS token,e.definition_id AS definition,e.quorate_created AS created,
@@ -11965,6 +12068,13 @@ SELECT w.id
 FROM w
 WHERE NOT EXISTS(SELECT 1 FROM quorate_inbox i WHERE i.seq=w.seq AND i.execution_id=w.id AND instr(i.event,w.fingerprint)>0)
 ON CONFLICT(id) DO NOTHING;
+
+-- lose (rqlite)
+WITH w(id,mark) AS (VALUES (?,?))
+INSERT INTO quorate_sent(token)
+SELECT w.mark
+FROM w
+WHERE NOT NOT EXISTS(SELECT 1 FROM quorate_lost l WHERE l.id=w.id);
 
 -- lost
 UPDATE quorate_lost SET id=id RETURNING id;

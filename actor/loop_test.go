@@ -120,7 +120,7 @@ func (p *loopProcess) reconnect() {
 }
 
 // background runs a loop until stop is called or the test ends.
-func background(t *testing.T, run func(context.Context) error) (stop func()) {
+func background(t testing.TB, run func(context.Context) error) (stop func()) {
 	ctx, cancel := context.WithCancel(context.Background())
 	ended := make(chan error)
 	go func() { ended <- run(ctx) }()
@@ -136,11 +136,11 @@ func runTimers(t *testing.T, records *Records[invoice], fn func(*invoice, *store
 	return background(t, func(ctx context.Context) error { return records.RunTimers(ctx, "due", fn) })
 }
 
-func runRelay(t *testing.T, s *Store, target string, fn func(context.Context, []store.OutboxEntry) error) (stop func()) {
+func runRelay(t testing.TB, s *Store, target string, fn func(context.Context, []store.OutboxEntry) error) (stop func()) {
 	return background(t, func(ctx context.Context) error { return s.Relay(ctx, target, fn) })
 }
 
-func waitUntil(t *testing.T, what string, isTrue func() bool) {
+func waitUntil(t testing.TB, what string, isTrue func() bool) {
 	t.Helper()
 	for deadline := time.Now().Add(2 * time.Minute); !isTrue(); pass(20 * time.Millisecond) {
 		if time.Now().After(deadline) {
@@ -159,7 +159,7 @@ func scheduleAll(t *testing.T, records *Records[invoice], name string, at time.T
 }
 
 // emitAll commits messages whose ids are "ID/NUMBER", numbered from 1 for each record.
-func emitAll(t *testing.T, records *Records[invoice], target string, each int, all ...string) {
+func emitAll(t testing.TB, records *Records[invoice], target string, each int, all ...string) {
 	inParallel(len(all), func(i int) {
 		await(t, records.Upsert(t.Context(), all[i], func(v *invoice, c *store.Commit) error {
 			for range each {
@@ -199,7 +199,7 @@ func (r *recipient) want(t *testing.T, want ...string) {
 	}
 }
 
-func (r *recipient) wantOnceInOrder(t *testing.T, total int) {
+func (r *recipient) wantOnceInOrder(t testing.TB, total int) {
 	t.Helper()
 	got, last := r.all(), make(map[string]int)
 	for _, id := range got {

@@ -197,21 +197,12 @@ func TestADistantRelayIsFastBesideBadMessages(t *testing.T) {
 			_, open := newCluster(t, rqlitetest.Latency(20*time.Millisecond, 20*time.Millisecond))
 			s := open()
 			t.Cleanup(func() { mustClose(t, s) })
-			invoices := RecordsOf[invoice](s, "invoice")
-			for i := range series {
-				emitAll(t, invoices, "", 1, ids(fmt.Sprint("bad", i, "-"), bad/series)...)
-				emitAll(t, invoices, "", 10, ids(fmt.Sprint("a", i, "-"), good/10/series)...)
-			}
-			var r recipient
-			began := time.Now()
-			runRelay(t, s, "", r.refusing(rejectBad))
-			waitUntil(t, "the good messages are delivered", func() bool { return len(r.all()) >= good })
-			rate := good / time.Since(began).Seconds()
+			emitSeries(t, s, good, bad, series)
+			rate := relayRate(t, s, good)
 			t.Logf("%.0f messages a second beside %d series of bad ones", rate, series)
 			if rate < 2000 {
 				t.Error("want 2,000 a second")
 			}
-			r.wantOnceInOrder(t, good)
 		})
 	}
 }

@@ -11,6 +11,7 @@ import (
 	"github.com/quorate/quorate/internal/base/clock"
 	"github.com/quorate/quorate/internal/base/failure"
 	"github.com/quorate/quorate/internal/base/hidden"
+	"github.com/quorate/quorate/internal/sql/polling"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -84,6 +85,9 @@ func (l *StoreQueueList) All() StoreQueueList {
 type StoreTimer struct {
 	Path   string
 	FireAt time.Time
+	// Error is set for an overdue timer if [actor.Records.RunTimers] fails on timers of its definition and name. It is the
+	// latest of their errors, which may be another record's.
+	Error string `json:",omitempty"`
 }
 
 // isUnreadable reports whether the database answers, but does not let this process read a table. The application's
@@ -154,7 +158,28 @@ func (f *Fleet) inspectTimers(ctx context.Context, in *Inspection) (doubt string
 	}
 	slices.SortStableFunc(in.Timers, func(a, b StoreTimer) int { return a.FireAt.Compare(b.FireAt) })
 	in.MoreTimers = more
-	return "", nil
+	return "", f.inspectTimerErrors(ctx, in)
+}
+
+// inspectTimerErrors fills in the errors of the timers, which must be sorted. It reads nothing unless one is overdue.
+func (f *Fleet) inspectTimerErrors(ctx context.Context, in *Inspection) error {
+	now := time.Now()
+	if len(in.Timers) == 0 || in.Timers[0].FireAt.After(now) {
+		return nil
+	}
+	queues, err := f.lookAtStoreQueues(ctx)
+	errorOf := make(map[string]string)
+	for _, q := range queues.ByName.All() {
+		if q.Table == polling.TimersTable && q.DefinitionID == in.Execution.DefinitionID {
+			errorOf[q.Name] = q.Error
+		}
+	}
+	for i, timer := range in.Timers {
+		if !timer.FireAt.After(now) {
+			in.Timers[i].Error = errorOf[timer.Path]
+		}
+	}
+	return err
 }
 
 // describe says that an execution waits for the timer.

@@ -16,6 +16,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/ops/selection"
 	"github.com/quorate/quorate/actor/fleet/internal/report/timeline"
 	"github.com/quorate/quorate/actor/fleet/internal/report/words"
+	"github.com/quorate/quorate/actor/fleet/internal/tables"
 	"github.com/quorate/quorate/internal/base/errortext"
 	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/internal/sql/inboxrow"
@@ -375,6 +376,7 @@ func show(c *call) error {
 	if h.labels, parkedLabels, err = selection.OwnLabels(c, c.Fleet, in, h.labels); err != nil {
 		return err
 	}
+	messages := c.messagesOf(id, in)
 	if c.json {
 		if h.timeline.Omitted > 0 || h.moreChanges {
 			c.note("Earlier events or changes are left out: add -limit all.")
@@ -388,13 +390,14 @@ func show(c *call) error {
 		return c.print(struct {
 			*fleet.Inspection
 			Waiting      []any
-			Labels       map[string]string `json:",omitempty"`
-			Keys         map[string]string `json:",omitempty"`
-			ParkedLabels map[string]string `json:",omitempty"`
-			Timeline     []timeline.Row    `json:",omitempty"`
-			Changes      []oncall.Change   `json:",omitempty"`
-			Earlier      []fleet.JobInfo   `json:",omitempty"`
-		}{in, entriesJSON(in.Waiting), h.labels, h.keys, parkedLabels, h.timeline.Rows, h.changes, earlier.jobs})
+			Labels       map[string]string      `json:",omitempty"`
+			Keys         map[string]string      `json:",omitempty"`
+			ParkedLabels map[string]string      `json:",omitempty"`
+			Timeline     []timeline.Row         `json:",omitempty"`
+			Changes      []oncall.Change        `json:",omitempty"`
+			Earlier      []fleet.JobInfo        `json:",omitempty"`
+			Outbox       []tables.OutboxMessage `json:",omitempty"`
+		}{in, entriesJSON(in.Waiting), h.labels, h.keys, parkedLabels, h.timeline.Rows, h.changes, earlier.jobs, messages})
 	}
 	times, err := selection.TimesOf(c, c.Fleet, in)
 	if err != nil {
@@ -471,6 +474,10 @@ func show(c *call) error {
 			t.add(line(r.CallID, 32), words.Ago(r.Expires), line(r.Data.Raw(), 80))
 		}
 		t.print(c.out)
+	}
+	if len(messages) > 0 {
+		fmt.Fprintln(c.out, "\nMessages in the outbox")
+		c.printMessages("  ", messages)
 	}
 	c.showTimers(in)
 	c.showCheckpoints(in)

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"strconv"
 
+	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/internal/report/words"
 	"github.com/quorate/quorate/actor/fleet/internal/tables"
 )
@@ -34,16 +35,36 @@ func outbox(c *call) error {
 	if c.json {
 		return printEach(c, found)
 	}
-	t := newTable("", " SEQ", "TARGET", "RECORD", "KIND", " CREATED", "LATEST ERROR")
-	for _, m := range found {
-		t.add(fmt.Sprint(m.Seq), line(m.Target, 30), line(m.Execution, idWidth), line(m.Kind, 30), words.Ago(m.CreatedAt), errorLine(m.Error, 100))
-	}
-	t.print(c.out)
+	c.printMessages("", found)
 	if hasMore {
 		c.footer("These are the first %d: add -limit %d.", len(found), 10*c.limit)
 	}
 	c.footer("To give one up: %s discard-message SEQ", c.self)
 	return nil
+}
+
+func (c *call) printMessages(indent string, messages []tables.OutboxMessage) {
+	t := newTable(indent, " SEQ", "TARGET", "RECORD", "KIND", " CREATED", "LATEST ERROR")
+	for _, m := range messages {
+		t.add(fmt.Sprint(m.Seq), line(m.Target, 30), line(m.Execution, idWidth), line(m.Kind, 30), words.Ago(m.CreatedAt), errorLine(m.Error, 100))
+	}
+	t.print(c.out)
+}
+
+// messagesOf returns the first waiting messages of what was inspected. Jobs and runs emit none.
+func (c *call) messagesOf(id string, in *fleet.Inspection) []tables.OutboxMessage {
+	const most = 50
+	if in.Execution == nil || isJobOrRun(in) {
+		return nil
+	}
+	messages, next, err := tables.Outbox{Store: c.Store().Sync()}.List(c, tables.OutboxQuery{Execution: id, Limit: most})
+	if err != nil { // The application's locks and privileges on its outbox must not hide the rest.
+		c.note("The outbox cannot be read: %s", errorLine(err.Error(), 200))
+	}
+	if next > 0 {
+		c.note("The outbox may have more messages of this record: %s outbox -execution %s", c.self, quote(id))
+	}
+	return messages
 }
 
 // discardMessage deletes one message of the outbox.

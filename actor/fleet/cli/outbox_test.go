@@ -3,10 +3,15 @@
 package cli
 
 import (
+	"context"
+	"errors"
 	"strings"
 	"testing"
+	"time"
 
+	"github.com/quorate/quorate/actor"
 	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
+	"github.com/quorate/quorate/store"
 )
 
 func TestOutboxListsAndDiscards(t *testing.T) {
@@ -27,6 +32,32 @@ func TestOutboxListsAndDiscards(t *testing.T) {
 	if n := harness.Count(t, f, "outbox"); n != 10051 {
 		t.Errorf("%d messages are left", n)
 	}
+}
+
+func TestShowSaysWhyARecordsWorkIsStuck(t *testing.T) {
+	inShop(t, func(s *shop) {
+		ctx, users := s.Context(), actor.RecordsOf[struct{}](s.fleet.Store(), "user")
+		for id, due := range map[string]time.Duration{"ann": 0, "bob": time.Hour} {
+			_, err := users.Upsert(ctx, id, func(_ *struct{}, c *store.Commit) error {
+				c.Timers = []store.TimerOp{store.Schedule("renew", time.Now().Add(due)), store.Schedule("remind", time.Now())}
+				c.Emits = []store.Emit{{Target: id, Event: store.Event{ID: id, Kind: "welcome"}}}
+				return nil
+			}).Await(ctx)
+			s.must(err)
+		}
+		go func() {
+			_ = users.RunTimers(ctx, "renew", func(*struct{}, *store.Commit) error { return errors.New("the plan is unknown") })
+		}()
+		go func() {
+			_ = s.fleet.Store().Relay(ctx, "ann", func(context.Context, []store.OutboxEntry) error { return errors.New("too large") })
+		}()
+		time.Sleep(10 * time.Second)
+		s.cli("show ann", "renew .*the plan is unknown", "!remind .*the plan", "ann +ann +welcome .*too large", "!bob")
+		s.cli("show bob", "bob +bob +welcome", "!the plan", "!too large")
+		s.cli("show -json ann", `"Outbox":\[\{"Seq":\d,"Target":"ann".*"Error":"too large"`)
+		s.browse("?id=ann", "the plan is unknown", "too large")
+		s.browse("?id=bob", "!the plan", "!too large")
+	})
 }
 
 func TestStatusShowsExpiredRecordsThatAreStillStored(t *testing.T) {

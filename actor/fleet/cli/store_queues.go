@@ -51,9 +51,9 @@ func (c *call) showTimers(in *fleet.Inspection) {
 		return
 	}
 	fmt.Fprintln(c.out, "\nTimers that your application fires")
-	t := newTable("  ", "PATH", "DUE", "AT")
+	t := newTable("  ", "PATH", "DUE", "AT", "LATEST ERROR OF THIS NAME")
 	for _, timer := range in.Timers[:min(len(in.Timers), most)] {
-		t.add(line(timer.Path, 60), words.Ago(timer.FireAt), words.Stamp(timer.FireAt))
+		t.add(line(timer.Path, 60), words.Ago(timer.FireAt), words.Stamp(timer.FireAt), errorLine(timer.Error, 100))
 	}
 	t.print(c.out)
 	if rest := len(in.Timers) - most; rest > 0 {

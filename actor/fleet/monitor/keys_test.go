@@ -125,7 +125,7 @@ func (v *visitor) behindLink(page, text string) string {
 }
 
 func TestTheBoxFindsRecordsBySortedKeysAndPastedValues(t *testing.T) {
-	on(t, func(t *testing.T, f *fleettest.Fleet, v *visitor, _ *atomic.Bool) {
+	onEachEngine(t, func(t *testing.T, f *fleettest.Fleet, v *visitor, _ *atomic.Bool) {
 		saveMembers(t, f)
 		saveOrders(t, f)
 		for text, want := range map[string][]string{
@@ -149,7 +149,7 @@ func TestTheBoxFindsRecordsBySortedKeysAndPastedValues(t *testing.T) {
 }
 
 func TestAKeyLinksToTheRecordsThatShareIt(t *testing.T) {
-	on(t, func(t *testing.T, f *fleettest.Fleet, v *visitor, _ *atomic.Bool) {
+	onEachEngine(t, func(t *testing.T, f *fleettest.Fleet, v *visitor, _ *atomic.Bool) {
 		saveOrders(t, f)
 		page := v.get("?id=o1")
 		wants(t, page, "placed, tags=2026-03-01T09:00:00Z,<a")
@@ -176,7 +176,7 @@ func TestAHiddenFieldHidesItsKeysAndCannotBeSearched(t *testing.T) {
 		shown, _ := json.MarshalIndent(members, "", " ")
 		return string(shown)
 	}
-	on(t, func(t *testing.T, f *fleettest.Fleet, v *visitor, _ *atomic.Bool) {
+	onEachEngine(t, func(t *testing.T, f *fleettest.Fleet, v *visitor, _ *atomic.Bool) {
 		saveOrders(t, f)
 		for _, id := range []string{"u1", "o1"} {
 			if page := v.get("?id=" + id); strings.Contains(page, "example.com") {

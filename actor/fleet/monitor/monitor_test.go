@@ -22,6 +22,7 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/fleettest"
+	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
 	"github.com/quorate/quorate/actor/fleet/monitor"
 	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store"
@@ -73,7 +74,16 @@ type visitor struct {
 // on runs a test with a fleet on which paying fails, and somebody who may change it.
 func on(t *testing.T, test func(t *testing.T, f *fleettest.Fleet, v *visitor, broken *atomic.Bool), opts ...monitor.Option) {
 	t.Helper()
-	fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {
+	fleettest.Run(t, visiting(test, opts))
+}
+
+// onEachEngine is like on, which uses only SQLite.
+func onEachEngine(t *testing.T, test func(t *testing.T, f *fleettest.Fleet, v *visitor, broken *atomic.Bool), opts ...monitor.Option) {
+	harness.Engines{Calm: true}.Fleets(t, visiting(test, opts))
+}
+
+func visiting(test func(*testing.T, *fleettest.Fleet, *visitor, *atomic.Bool), opts []monitor.Option) func(*testing.T, *fleettest.Fleet) {
+	return func(t *testing.T, f *fleettest.Fleet) {
 		var broken atomic.Bool
 		broken.Store(true)
 		define(f.Fleet, &broken)
@@ -83,7 +93,7 @@ func on(t *testing.T, test func(t *testing.T, f *fleettest.Fleet, v *visitor, br
 		}
 		defer page.Close()
 		test(t, f, &visitor{t, page, "/"}, &broken)
-	})
+	}
 }
 
 func (v *visitor) ask(r *http.Request, status int) *httptest.ResponseRecorder {

@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"net/http"
+	"net/http/httptest"
 	"strings"
 	"sync"
 	"testing"
@@ -18,6 +19,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/monitor"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
+	"github.com/quorate/quorate/store/sqlite"
 )
 
 type subscriber struct {
@@ -130,7 +132,7 @@ func TestOverviewOfAStoreSaysWhatIsStuckAndWhy(t *testing.T) {
 		page := newVisitor(t, eng).get("")
 		wants(t, page, "5 stuck queues", "email (unique)")
 		lacks(t, page, "fleet", "Events sent")
-		wants(t, rowWith(t, page, "outbox mail"), "2 waiting, the oldest for 1m", "?id=ann", "413 message too large")
+		wants(t, rowWith(t, page, "outbox mail"), `class="bad"`, "2 waiting, the oldest for 1m", "?id=ann", "413 message too large")
 		wants(t, rowWith(t, page, "outbox crm"), "has not returned")
 		wants(t, rowWith(t, page, "outbox ledger"), "no process runs Relay")
 		wants(t, rowWith(t, page, "subscriber renew"), "1 overdue", "?id=cy", "the plan is unknown")
@@ -208,6 +210,10 @@ func TestAnOperatorDeletesTheConfirmedVersionOfARecord(t *testing.T) {
 		lacks(t, reader.get("?id=ann"), "Delete")
 		reader.ask(form("/", "do=remove&id=ann&sure=yes"), http.StatusForbidden)
 
+		discreet := newVisitor(t, eng, monitor.WithData(func(*http.Request, string, string) string { return "" }))
+		_, hiding := discreet.pressFirst(discreet.get("?id=ann"), "Delete")
+		lacks(t, hiding, "ann@example.com")
+
 		const yes = "Yes, delete subscriber ann"
 		_, question := v.pressFirst(v.get("?id=ann"), "Delete")
 		stored, err := s.f.Store().Sync().Load(t.Context(), "ann")
@@ -251,6 +257,47 @@ func TestAListShowsTheExpiry(t *testing.T) {
 		s.change("ann", func(c *store.Commit) { c.Execution.ExpiresAt = expiry })
 		wants(t, v.get("?view=executions"), "Expiry", expiry.Format(time.DateOnly))
 	})
+}
+
+func TestBrowserFindsARecordByItsAddress(t *testing.T) {
+	b := browseByHand(t)
+	eng := harness.OpenEngine(t, sqlite.File(":memory:"))
+	s := newService(t, harness.Open(t, eng))
+	harness.Must(t, s.subscribers.EnsureUnique(t.Context(), "email"))
+	s.change("ann", func(c *store.Commit) { c.Execution.ExpiresAt = time.Now().Add(73 * time.Hour) })
+	s.emit("bob", "mail", "welcome")
+	visit := func(opts ...monitor.Option) *operator {
+		server := httptest.NewServer(newVisitor(t, eng, opts...).page)
+		t.Cleanup(server.Close)
+		b.open(server.URL)
+		return &operator{tab: b}
+	}
+
+	o := visit()
+	o.picture("store-records")
+	o.shows("subscriber", "email (unique)", "outbox mail")
+	lacks(t, o.text(), "fleet", "Events sent")
+	for _, pasted := range []string{"ann@example.com", "email=ann@example.com"} {
+		o.search(pasted)
+		o.shows("ann", "Expiry", "in 3d")
+		lacks(t, o.text(), "bob")
+	}
+	o.accessible("found records")
+	o.picture("store-found")
+	o.click("ann")
+	o.picture("store-keys")
+	o.click("ann@example.com")
+	o.shows("ann", "Expiry")
+
+	o = visit(monitor.WithAccess(func(*http.Request) monitor.Access { return monitor.Read }),
+		monitor.WithData(func(*http.Request, string, string) string { return "" }))
+	o.click("outbox mail")
+	o.click("bob")
+	o.shows("welcome")
+	lacks(t, fmt.Sprint(o.js("document.body.innerHTML")), "example.com", confidential.To, "Discard", "Delete")
+	if complaints := b.complaints(); len(complaints) > 0 {
+		t.Errorf("the browser has complained: %q", complaints)
+	}
 }
 
 func TestBrowserGetsAStoreMoving(t *testing.T) {

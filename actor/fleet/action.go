@@ -194,7 +194,8 @@ func (a Action) Narrow(q store.ListQuery) store.ListQuery {
 // action for its errors. Unlike [Fleet.DoAll], Do applies [ActionDelete] even to an unfinished execution.
 //
 // A parked job counts as a queued execution, so set the summary's Status to [StatusQueued] to act on it. Once the job
-// is cancelled, it no longer counts as queued, and its parked start is removed.
+// is cancelled, it no longer counts as queued, and its parked start is removed. If a newer job has ended at the id, the id
+// still stands for that one.
 //
 // [ActionCancel], [ActionTerminate], [ActionSuspend] and [ActionResume] are for work, so they fail with [store.ErrConflict]
 // for a typed record that no worker handles. That is any record, unless handlers from [Define] have run under its
@@ -217,50 +218,55 @@ func (b bridge) DoAndCount(ctx context.Context, a Action, it store.Summary) (int
 	if err != nil {
 		return 0, err
 	}
-	return control.Count(overtime.Change(ctx, func(ctx context.Context) error { return b.f.do(ctx, a, it, waiting[it.ID]) }))
+	return control.Count(overtime.Change(ctx, func(ctx context.Context) error { return b.f.do(ctx, a, it, waiting[it.ID], b.f.control) }))
 }
 
 // do is Do. q is nil unless the execution was listed as queued, and still is.
-func (f *Fleet) do(ctx context.Context, a Action, it store.Summary, q *queued.Execution) error {
+func (f *Fleet) do(ctx context.Context, a Action, it store.Summary, q *queued.Execution, operator control.Operator) error {
 	switch {
 	case a == ActionDelete && it.Status == StatusQueued:
-		return f.control.DeleteQueued(ctx, it, q)
+		return operator.DeleteQueued(ctx, it, q)
 	case q == nil:
-	case a == ActionCancel:
-		return f.cancelQueued(ctx, q)
-	case a == ActionTerminate:
-		return f.control.ChangeQueued(ctx, q, lifecycle.Terminate)
+	case a == ActionCancel, a == ActionTerminate:
+		return endQueued(ctx, a, q, operator)
 	case a == ActionSuspend:
-		return f.control.ChangeQueued(ctx, q, lifecycle.Suspend)
+		return operator.ChangeQueued(ctx, q, lifecycle.Suspend)
 	case a == ActionResume:
-		return f.process.Wake(ctx, it.DefinitionID, it.ID)
+		return operator.ResumeQueued(ctx, q)
 	}
 	switch a {
 	case ActionCancel:
-		if err := f.control.CheckCancellation(ctx, it.ID); err != nil {
+		if err := operator.CheckCancellation(ctx, it.ID); err != nil {
 			return err
 		}
-		if err := f.control.CheckRepeatedCancel(ctx, it.DefinitionID, it.ID); err != nil {
+		if err := operator.CheckRepeatedCancel(ctx, it.DefinitionID, it.ID); err != nil {
 			return err
 		}
 		return overtime.Submit(ctx, func() *actor.DoneFuture { return f.Cancel(ctx, it.DefinitionID, it.ID) })
 	case ActionTerminate:
 		return f.Terminate(ctx, it.ID)
 	case ActionSuspend:
-		return f.control.Suspend(ctx, it.ID)
+		return operator.Suspend(ctx, it.ID)
 	case ActionResume:
-		return f.Resume(ctx, it.ID)
+		return operator.ResumeIfHeld(ctx, it.ID)
 	case ActionDelete:
-		return f.control.Delete(ctx, it, false)
+		return operator.Delete(ctx, it, false)
 	}
 	return &store.InvalidError{Field: "Action", Reason: "is not a known action"}
 }
 
-func (f *Fleet) cancelQueued(ctx context.Context, q *queued.Execution) error {
-	if err := f.control.CancelQueued(ctx, q); err != nil {
+// endQueued cancels or terminates a queued execution.
+func endQueued(ctx context.Context, a Action, q *queued.Execution, operator control.Operator) error {
+	if hasEndedAll, err := operator.CancelOutdated(ctx, q); hasEndedAll || err != nil {
 		return err
 	}
-	_ = f.control.CancelIfPaused(overtime.Without(ctx), q.First.DefinitionID, q.First.ExecutionID) // after an error, the request still holds
+	if a == ActionTerminate {
+		return operator.ChangeQueued(ctx, q, lifecycle.Terminate)
+	}
+	if err := operator.CancelQueued(ctx, q); err != nil {
+		return err
+	}
+	_ = operator.CancelIfPaused(overtime.Without(ctx), q.First.DefinitionID, q.First.ExecutionID) // after an error, the request still holds
 	return nil
 }
 
@@ -297,7 +303,7 @@ func (b bridge) DeleteSparingFailedJobs(ctx context.Context, found []store.Summa
 	return b.f.doAll(ctx, ActionDelete, found, deleter)
 }
 
-func (f *Fleet) doAll(ctx context.Context, a Action, found []store.Summary, deleter control.Operator) (int, error) {
+func (f *Fleet) doAll(ctx context.Context, a Action, found []store.Summary, operator control.Operator) (int, error) {
 	waiting, err := f.queued.Among(ctx, found)
 	if err != nil {
 		return 0, err
@@ -305,11 +311,11 @@ func (f *Fleet) doAll(ctx context.Context, a Action, found []store.Summary, dele
 	if a == ActionCancel || a == ActionTerminate {
 		return f.endAncestorsFirst(ctx, a, found, waiting)
 	}
-	return f.doEach(ctx, a, found, waiting, deleter)
+	return f.doEach(ctx, a, found, waiting, operator)
 }
 
 // doEach applies an action to a list in no particular order. waiting holds the executions of the list that are queued.
-func (f *Fleet) doEach(ctx context.Context, a Action, found []store.Summary, waiting map[string]*queued.Execution, deleter control.Operator) (n int, failure error) {
+func (f *Fleet) doEach(ctx context.Context, a Action, found []store.Summary, waiting map[string]*queued.Execution, operator control.Operator) (n int, failure error) {
 	var mu sync.Mutex
 	var g errgroup.Group
 	g.SetLimit(256) // they share transactions
@@ -317,7 +323,7 @@ func (f *Fleet) doEach(ctx context.Context, a Action, found []store.Summary, wai
 		g.Go(func() error {
 			applies := false
 			err := overtime.Change(ctx, func(ctx context.Context) (err error) {
-				applies, err = f.doIfApplies(ctx, a, it, waiting[it.ID], deleter)
+				applies, err = f.doIfApplies(ctx, a, it, waiting[it.ID], operator)
 				return err
 			})
 			mu.Lock()
@@ -335,7 +341,7 @@ func (f *Fleet) doEach(ctx context.Context, a Action, found []store.Summary, wai
 }
 
 // doIfApplies skips an execution that was listed as queued, and has finished since. q is as for do.
-func (f *Fleet) doIfApplies(ctx context.Context, a Action, it store.Summary, q *queued.Execution, deleter control.Operator) (applies bool, _ error) {
+func (f *Fleet) doIfApplies(ctx context.Context, a Action, it store.Summary, q *queued.Execution, operator control.Operator) (applies bool, _ error) {
 	if it.Status == StatusQueued && q == nil { // it has begun, or is gone
 		if isOpen, err := f.control.IsOpen(ctx, it.ID); !isOpen {
 			return false, err
@@ -343,11 +349,11 @@ func (f *Fleet) doIfApplies(ctx context.Context, a Action, it store.Summary, q *
 	}
 	switch {
 	case a == ActionDelete && it.Status == StatusQueued:
-		return true, deleter.DeleteQueued(ctx, it, q)
+		return true, operator.DeleteQueued(ctx, it, q)
 	case a == ActionDelete:
-		return true, deleter.Delete(ctx, it, true)
+		return true, operator.Delete(ctx, it, true)
 	}
-	n, err := control.Count(f.do(ctx, a, it, q))
+	n, err := control.Count(f.do(ctx, a, it, q, operator))
 	return n > 0, err
 }
 

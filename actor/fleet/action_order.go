@@ -40,7 +40,9 @@ func (f *Fleet) endAncestorsFirst(ctx context.Context, a Action, found []store.S
 	}
 	waitLimit := ancestry.WaitLimitWithin(ctx)
 	for depth, generation := range generations {
-		n, err := f.doEach(ctx, a, generation, waiting, f.control)
+		operator := f.control
+		operator.FollowsAncestors = ended > 0
+		n, err := f.doEach(ctx, a, generation, waiting, operator)
 		ended += n
 		if err == nil && a == ActionCancel && depth < len(tree.Generations) {
 			err = ancestry.AwaitCancellations(ctx, f.control, tree.Generations[depth], waitLimit.Deadline())

@@ -259,7 +259,7 @@ Its definition is paused.
 		{"purge -finished 1ns -definition shipment -yes", "", 0, "Removed: 1 execution\n"},
 		{"send order o-9 placed {\"Cents\":7}", "", 0, "….\nSent placed to order o-9.\n"},
 		{"show o-9", "", 0, "order o-9: queued\n…"},
-		{"resume o-9", "", 0, "Resumed: o-9\n"},
+		{"resume o-9", "", 0, "Nothing had to be changed.\n"},
 		{"terminate o-8", "", 3, `quorate: execution "o-8": not found…`},
 		{"cancel o-9", "", 0, "Asked to end: o-9\n"},
 		{"show o-9", "", 0, "…  request to cancel  …"},

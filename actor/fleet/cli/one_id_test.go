@@ -87,14 +87,35 @@ func TestCancellingAnOldJobLeavesTheNewerSuccess(t *testing.T) {
 				q.cli(command)
 				time.Sleep(5 * time.Second)
 				q.cli("jobs", `18 +price +done.*20`, `18 +price +cancelled.*10`, "!parked")
-				namesTheJob := strings.HasPrefix(command, "jobs") // The others cancel the id.
-				if info, err := q.job.Info(q.Context(), "18"); namesTheJob && string(info.Result) != "20" {
+				if info, err := q.job.Info(q.Context(), "18"); string(info.Result) != "20" {
 					q.Errorf("after %q, the job of the id is %+v: %v", command, info, err)
 				}
 				q.down.Store(false)
 				q.cli("jobs -state cancelled -rerun", "Left out 18: a newer job")
 				q.wantOnlyNewPrice()
 			}, fleet.WithHistory(history))
+		}
+	}
+}
+
+func TestCancellingAnIDEndsAllItsJobs(t *testing.T) {
+	for _, command := range []string{"cancel 18", "terminate 18"} {
+		for state, isScheduled := range map[fleet.JobState]bool{fleet.JobDone: false, fleet.JobCancelled: true} {
+			withQuotes(t, func(q *quotes) {
+				q.send("18", "Fay", 10)
+				q.send("18", "Eve", 11)
+				q.send("18", "Gus", 20)
+				if isScheduled { // The id then stands for this job, whose caller must not get Gus's result.
+					_, err := q.job.Send(q.Context(), "18", quotation{"Hal", 30}, fleet.At(time.Now().Add(time.Hour))).Await(q.Context())
+					q.must(err)
+				}
+				q.cli(command)
+				time.Sleep(5 * time.Second)
+				q.cli("jobs", `18 +price +done.*20`, "!parked", "!scheduled")
+				if info, err := q.job.Info(q.Context(), "18"); info.State != state {
+					q.Errorf("after %q, the job of the id is %s, want %s: %v", command, info.State, state, err)
+				}
+			})
 		}
 	}
 }

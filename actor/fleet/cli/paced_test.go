@@ -44,7 +44,7 @@ func TestPacedChangeSkipsWhatHasLostItsLabel(t *testing.T) {
 		s.during("terminate -label plan=trial", func() {
 			send("b", "paid")
 			send("c", "login")
-		}, "Skipped, because they changed meanwhile: 1 execution")
+		}, "Skipped, because they need no change or changed meanwhile: 1 execution")
 		s.cli("list -status running", `\nb `, `!\nc `)
 	})
 }
@@ -56,7 +56,7 @@ func TestPacedChangeSkipsWhatIsNoLongerQueued(t *testing.T) {
 		accounts := func(f *fleet.Fleet) {
 			fleet.On(fleet.Define[struct{}](f, "account"), "deposit", func(context.Context, *fleet.Step[struct{}], struct{}) error { return nil })
 		}
-		s.during("cancel -status queued", func() { s.deploy(accounts) }, "Skipped, because they changed meanwhile: 1 execution")
+		s.during("cancel -status queued", func() { s.deploy(accounts) }, "Skipped, because they need no change or changed meanwhile: 1 execution")
 		s.has(1, store.StatusRunning)
 	})
 }
@@ -76,7 +76,7 @@ func TestPacedMendSkipsWhatHasAnotherError(t *testing.T) {
 		})
 		s.start("order", "acme/", 2)
 		s.down.Store(false)
-		s.during("mend -contains refused", func() { s.cli("mend acme/0 acme/1") }, "Skipped, because they changed meanwhile: 1 execution")
+		s.during("mend -contains refused", func() { s.cli("mend acme/0 acme/1") }, "Skipped, because they need no change or changed meanwhile: 1 execution")
 	})
 }
 

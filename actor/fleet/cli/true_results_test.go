@@ -37,6 +37,48 @@ func TestARepeatedActionCountsNoChange(t *testing.T) {
 	}
 }
 
+func TestAResumeCountsOnlyWhatWasHeldUp(t *testing.T) {
+	const nothing = "Nothing had to be changed"
+	inShop(t, func(s *shop) {
+		stop := s.deploy(s.checkout())
+		s.start("order", "gift/", 2)
+		s.down.Store(true)
+		s.start("order", "retrying/", 1)
+		stop()
+		s.start("order", "queued/", 1)
+		for _, id := range []string{"gift/0", "queued/0"} {
+			s.cli("suspend " + id)
+			s.cli("resume "+id, "Resumed: "+id)
+			s.cli("resume "+id, nothing)
+			s.browse("do=resume&id="+id, nothing)
+		}
+		s.cli("resume -definition order -yes", "Resumed: 1 execution", "need no change .*: 2")
+	})
+}
+
+func TestASecondCancellationOfAChildCountsNoChange(t *testing.T) {
+	for _, c := range []struct{ command, first, second string }{
+		{"cancel -definition gift -yes", "Asked to end: 2 ", "Asked to end: 0 "},
+		{"cancel -all -yes", "Asked to end: 3 ", "Asked to end: 0 "},
+		{"cancel box/a", "Asked to end: box/a", "Nothing had to be changed"},
+		{"jobs -definition gift -cancel -yes", "Cancelled: 2 ", "!Cancelled: [12]"},
+	} {
+		inShop(t, func(s *shop) {
+			stop := s.deploy(func(f *fleet.Fleet) {
+				gift := flow.Define(f, "gift", func(r *flow.Run, _ struct{}) (int, error) { return 0, flow.Sleep(r, "rest", time.Hour) })
+				flow.Define(f, "order", func(r *flow.Run, _ struct{}) (int, error) {
+					_, err := flow.All(flow.SpawnAs(r, "a", gift, "box/a", struct{}{}), flow.Spawn(r, "b", gift, struct{}{}))
+					return 0, err
+				})
+			})
+			s.start("order", "order/", 1)
+			stop()
+			s.cli(c.command, c.first)
+			s.cli(c.command, c.second)
+		})
+	}
+}
+
 func TestASecondCancellationOfJobsCountsNoChange(t *testing.T) {
 	inShop(t, func(s *shop) {
 		stop := s.deploy(s.checkout())

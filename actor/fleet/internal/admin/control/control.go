@@ -43,6 +43,9 @@ type Operator struct {
 	AcceptsValues bool
 	// AcceptsLossOf makes a replay accept the refused values that drop no other fields than these.
 	AcceptsLossOf []string
+	// FollowsAncestors is set once an action has cancelled executions that may pass the request on to their children.
+	// A child's request is then no proof of an earlier action.
+	FollowsAncestors bool
 }
 
 // Accepts reports whether the text of an error is about a refused value that a replay accepts.
@@ -85,31 +88,38 @@ func (o Operator) Suspend(ctx context.Context, id string) error {
 
 // Resume lets a suspended or halted execution continue, or retries an event that is in backoff.
 func (o Operator) Resume(ctx context.Context, id string) error {
+	_, err := o.resume(ctx, id)
+	return err
+}
+
+// resume is Resume that reports whether it has lifted a suspension, retried a step, or sent the end of a child.
+func (o Operator) resume(ctx context.Context, id string) (hasChanged bool, _ error) {
 	// An execution that cannot be loaded here is left to change, which loads it again.
 	if x, err := o.Store.Load(ctx, id).Await(ctx); err == nil {
 		switch target := o.targetOf(x); target.Verdict(lifecycle.Resume) {
 		case lifecycle.GoOn:
 			return o.resumeUnfinished(ctx, x)
 		case lifecycle.Hurry:
-			return o.wakeForNextRun(ctx, target)
+			return false, o.wakeForNextRun(ctx, target)
 		}
 	}
-	return o.resumeByID(ctx, id)
+	return false, o.resumeByID(ctx, id)
 }
 
 // resumeUnfinished lets x continue, and sends it the ends of children that it has missed. Checking all children of a
 // large family takes long, so neither the lifting of a suspension nor a retry waits for the full check.
-func (o Operator) resumeUnfinished(ctx context.Context, x *store.Execution) error {
+func (o Operator) resumeUnfinished(ctx context.Context, x *store.Execution) (hasChanged bool, _ error) {
 	if x.Status == store.StatusSuspended {
 		if err := o.reportOldestEnds(ctx, x); err != nil {
-			return err
+			return false, err
 		}
-		return o.replayOrResume(ctx, x)
+		return true, o.replayOrResume(ctx, x)
 	}
 	if err := o.replayOrResume(ctx, x); err != nil {
-		return err
+		return false, err
 	}
-	return o.reportAllEnds(ctx, x)
+	sentAny, err := o.reportAllEnds(ctx, x)
+	return sentAny || record.PositionIn(x).State.HoldsUp(), err
 }
 
 // replayOrResume replays the event that has parked the run x. If there is none, it resumes x.

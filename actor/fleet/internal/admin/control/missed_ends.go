@@ -46,37 +46,39 @@ func (o Operator) reportOldestEnds(ctx context.Context, x *store.Execution) erro
 
 // reportAllEnds sends a parent all the ends that it has missed. Batched requests rule out the children that are
 // running, are queued or have reported, so only the few others need requests of their own.
-func (o Operator) reportAllEnds(ctx context.Context, x *store.Execution) error {
+func (o Operator) reportAllEnds(ctx context.Context, x *store.Execution) (sentAny bool, _ error) {
 	s := effects.New(ctx, o.Store.Sync(), x)
 	if s.Running() == 0 {
-		return nil
+		return false, nil
 	}
 	hasReported := make(map[string]bool)
 	err := o.visitEventsOf(ctx, x.DefinitionID, []string{x.ID}, func(e *store.InboxEntry) {
 		hasReported[record.EndedChild(&e.Event)] = true
 	})
 	if err != nil {
-		return err
+		return false, err
 	}
 	for after := int64(0); ; {
 		page, err := s.Family.FirstRunning(after, childPage, nil)
 		if len(page) == 0 {
-			return err
+			return sentAny, err
 		}
 		after = page[len(page)-1].Position
 		page = slices.DeleteFunc(page, func(row store.ChildRow) bool { return hasReported[row.ID] })
 		page, err = o.withoutUnfinished(ctx, page)
 		if err != nil {
-			return err
+			return sentAny, err
 		}
 		page, err = o.withoutQueued(ctx, page)
 		if err != nil {
-			return err
+			return sentAny, err
 		}
 		for _, row := range page {
-			if err := o.reportEnd(ctx, x, row); err != nil {
-				return err
+			sent, err := o.reportEnd(ctx, x, row)
+			if err != nil {
+				return sentAny, err
 			}
+			sentAny = sentAny || sent
 		}
 	}
 }
@@ -131,22 +133,22 @@ func (o Operator) visitEventsOf(ctx context.Context, definition string, ids []st
 }
 
 // reportEnd sends the parent x the end of one child, if x has missed it.
-func (o Operator) reportEnd(ctx context.Context, x *store.Execution, child store.ChildRow) error {
+func (o Operator) reportEnd(ctx context.Context, x *store.Execution, child store.ChildRow) (sent bool, _ error) {
 	ends, err := o.Unreported(ctx, x, []store.ChildRow{child})
 	if len(ends) == 0 {
-		return err
+		return false, err
 	}
 	// The parent runs meanwhile. It may have handled the end, and given the id to another child.
 	now, err := o.loadOrNil(ctx, x.ID)
 	if now == nil {
-		return err
+		return false, err
 	}
 	next, err := effects.New(ctx, o.Store.Sync(), now).Family.FirstRunning(child.Position-1, 1, nil)
 	isAwaited := len(next) == 1 && next[0].ID == child.ID && next[0].Child.Key == child.Child.Key
 	if !isAwaited {
-		return err
+		return false, err
 	}
-	return o.sendEnd(ctx, x, ends[0])
+	return true, o.sendEnd(ctx, x, ends[0])
 }
 
 // sendEnd sends the parent x the end of a child. The parent ignores an end that it already knows.

@@ -2,6 +2,7 @@ package control
 
 import (
 	"context"
+	"errors"
 	"slices"
 	"time"
 
@@ -9,6 +10,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/data/replies"
 	"github.com/quorate/quorate/actor/fleet/internal/effects"
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
+	"github.com/quorate/quorate/actor/fleet/internal/report/overtime"
 	"github.com/quorate/quorate/actor/fleet/internal/rules/lifecycle"
 	"github.com/quorate/quorate/actor/fleet/internal/tables"
 	"github.com/quorate/quorate/internal/base/hidden"
@@ -99,6 +101,48 @@ func (o Operator) CancelJob(ctx context.Context, d Definition, start *store.Inbo
 		record.KeepNewerJob(&s.Commit, stored, d.History)
 	}
 	return o.commitStep(ctx, s)
+}
+
+// CancelOutdated cancels the jobs of q one by one if all of them are parked, and a newer job has ended at their id. The id
+// stands for that job, which an end of the whole id would replace. It reports whether it has ended them all.
+func (o Operator) CancelOutdated(ctx context.Context, q *queued.Execution) (hasEndedAll bool, _ error) {
+	isOutdated := func(e *store.InboxEntry) bool {
+		return lifecycle.IsParkedStart(e) && record.HasOvertaken(q.Stored, &e.Event)
+	}
+	if q.Stored == nil || !isOutdated(q.First) {
+		return false, nil
+	}
+	var starts []*store.InboxEntry
+	wakes := 0
+	err := o.VisitEntries(ctx, q.Events, func(e *store.InboxEntry) {
+		if isOutdated(e) {
+			starts = append(starts, e)
+		} else if e.Event.Kind == record.WakeKind {
+			wakes++
+		}
+	})
+	if err != nil || len(starts)+wakes < len(q.Events) {
+		return false, err
+	}
+	d, err := o.DefinitionOf(ctx, q.First.DefinitionID)
+	if err != nil {
+		return false, err
+	}
+	for i, start := range starts {
+		labels, err := tables.Jobs{Store: o.Store.Sync()}.ParkedLabels(ctx, start)
+		if err == nil {
+			err = o.CancelJob(ctx, d, start, labels)
+		}
+		switch {
+		case errors.Is(err, store.ErrConflict): // A job was retried, or has arrived.
+			return false, nil
+		case err != nil && i > 0:
+			return false, overtime.Partial(err)
+		case err != nil:
+			return false, err
+		}
+	}
+	return true, nil
 }
 
 // TerminateUnstarted terminates all work that waits at the id of start, which need not be the start of a job. stored is

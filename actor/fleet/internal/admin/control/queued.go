@@ -28,6 +28,17 @@ func (o Operator) IsOpen(ctx context.Context, id string) (bool, error) {
 	return err == nil && !x.Status.Finished(), err
 }
 
+// ResumeQueued retries the first event of q now. It returns [ErrUnchanged] unless that event is in backoff.
+func (o Operator) ResumeQueued(ctx context.Context, q *queued.Execution) error {
+	if err := o.Wake(ctx, q.First.DefinitionID, q.First.ExecutionID); err != nil {
+		return err
+	}
+	if q.First.Parked || q.First.RetryAt.IsZero() {
+		return ErrUnchanged
+	}
+	return nil
+}
+
 // ChangeQueued is Terminate or Suspend for a queued execution. It needs no search for the first event, which q has.
 func (o Operator) ChangeQueued(ctx context.Context, q *queued.Execution, in lifecycle.Input) error {
 	if x := q.Stored; x != nil && o.targetOf(x).IsReuseUnknown() {
@@ -56,7 +67,7 @@ func (o Operator) ChangeQueued(ctx context.Context, q *queued.Execution, in life
 
 // CancelQueued sends a request to cancel that spares the owner a search for the first event. It may return [ErrUnchanged].
 func (o Operator) CancelQueued(ctx context.Context, q *queued.Execution) error {
-	if !record.StartsChild(q.First) { // The same action may just have asked a child through its parent.
+	if !o.FollowsAncestors || !record.StartsChild(q.First) {
 		if err := o.CheckRepeatedCancel(ctx, q.First.DefinitionID, q.First.ExecutionID); err != nil {
 			return err
 		}

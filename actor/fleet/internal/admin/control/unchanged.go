@@ -7,10 +7,11 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/actor/fleet/internal/format/runlog"
 	"github.com/quorate/quorate/actor/fleet/internal/rules/lifecycle"
+	"github.com/quorate/quorate/actor/fleet/internal/tables"
 	"github.com/quorate/quorate/store"
 )
 
-// ErrUnchanged reports that an action has written nothing, because it had been done before. It is no failure, but an
+// ErrUnchanged reports that an action has changed nothing, because it had been done before. It is no failure, but an
 // operator's result and the audit log must not count it.
 var ErrUnchanged = errors.New("nothing had to be changed")
 
@@ -25,11 +26,25 @@ func Count(err error) (changed int, failure error) {
 	return 0, err
 }
 
+// ResumeIfHeld is [Operator.Resume], but returns [ErrUnchanged] if nothing has held the execution up.
+func (o Operator) ResumeIfHeld(ctx context.Context, id string) error {
+	tried, hasIndex, err := tables.Inbox{Store: o.Store.Sync()}.Tried(ctx, []string{id})
+	if err != nil {
+		return err
+	}
+	mayEndBackoff := len(tried) > 0 || !hasIndex
+	hasChanged, err := o.resume(ctx, id)
+	if err != nil || hasChanged || mayEndBackoff {
+		return err
+	}
+	return ErrUnchanged
+}
+
 // CheckRepeatedCancel returns [ErrUnchanged] if an earlier request to cancel covers all work at an id.
 func (o Operator) CheckRepeatedCancel(ctx context.Context, definition, id string) error {
 	x, _ := o.Store.Load(ctx, id).Await(ctx) // In doubt, the request is sent.
-	if x != nil && x.ParentID != "" {
-		return nil // The same action may just have asked a child through its parent.
+	if o.FollowsAncestors && x != nil && x.ParentID != "" {
+		return nil
 	}
 	events := o.EventsOf(definition, id)
 	request, err := events.FindLasting(ctx, func(e *store.InboxEntry) bool {

@@ -147,7 +147,9 @@ func (w *work) askToEnd(ctx context.Context, d control.Definition, p *plan) erro
 	jobs := p.Selected
 	first := jobs[max(0, slices.IndexFunc(jobs, isDue))]
 	start := &store.InboxEntry{Seq: first.Seq, Send: store.Send{DefinitionID: first.Definition, ExecutionID: first.ID}}
-	err := w.Mender.CancelQueued(ctx, &queued.Execution{First: start})
+	operator := w.Mender.Operator
+	operator.FollowsAncestors = w.families.hasAskedRuns
+	err := operator.CancelQueued(ctx, &queued.Execution{First: start})
 	isCountedRepeat := w.CountsRepeats && errors.Is(err, control.ErrUnchanged)
 	if err != nil && !isCountedRepeat {
 		return err

@@ -46,6 +46,12 @@ func KeepNewerJob(c *store.Commit, stored *store.Execution, history int) {
 	}
 }
 
+// HasOvertaken reports whether x is a finished job that is known to be newer than the job of start.
+func HasOvertaken(x *store.Execution, start *store.Event) bool {
+	job, _ := JobOf(x)
+	return HasEndedAsJob(x) && !start.CreatedTime.IsZero() && start.CreatedTime.UnixMilli() < job.Sent
+}
+
 // wasSentBefore reports whether the finished job x is known to be older than the finished job other.
 func wasSentBefore(x, other *store.Execution) bool {
 	job, _ := JobOf(x)

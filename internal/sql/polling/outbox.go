@@ -234,7 +234,11 @@ func (o *Outbox) Remove(ctx context.Context, messages []Message) error {
 	for i, m := range messages {
 		seqs[i], marks[i] = m.Seq, m.mark
 	}
-	sql := `DELETE FROM outbox WHERE ` + o.isListedSQL() + ` AND ` + outboxrow.SQLMark(o.dialect()) + ` IN ` + o.textsSQL()
+	isMarked := ` IN ` + o.textsSQL()
+	if o.isOnPostgres() { // A subquery would become a nested loop, which parses each event once for each mark.
+		isMarked = `=ANY(string_to_array(?,','))`
+	}
+	sql := `DELETE FROM outbox WHERE ` + o.isListedSQL() + ` AND ` + outboxrow.SQLMark(o.dialect()) + isMarked
 	ctx, cancel := context.WithTimeout(enginectx.ByIndex.Mark(ctx), o.Store.TimeLimit())
 	defer cancel()
 	args := []engine.Value{listOf(seqs), engine.Text(strings.Join(marks, ","))}

@@ -4290,9 +4290,7 @@ DELETE FROM outbox WHERE seq=?1;
 DELETE
 FROM outbox
 WHERE seq=ANY(CAST(string_to_array(?,',') AS bigint[]))
-  AND seq||':'||encode(
-    convert_to(coalesce(quorate_json(CAST(event AS TEXT),'id'),''),'UTF8'),'hex'
-  ) IN (SELECT unnest(string_to_array(?,',')));
+  AND seq||':'||encode(convert_to(coalesce(quorate_json(CAST(event AS TEXT),'id'),''),'UTF8'),'hex')=ANY(string_to_array(?,','));
 
 -- ack spawns
 DELETE FROM spawns WHERE seq IN (?);

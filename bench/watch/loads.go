@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"math"
 	"math/rand/v2"
 	"runtime"
 	"strings"
@@ -124,6 +125,30 @@ func (b *bench) throughput(ctx context.Context) error {
 			step.what, float64(seen)/time.Since(began).Seconds(), seen, b.counts.Requests.Load()-requests, peak>>20)
 	}
 	return nil
+}
+
+// cacheStart measures how long a cache of all records takes to start, and what it keeps in memory.
+func (b *bench) cacheStart(ctx context.Context) error {
+	before, began := liveHeap(), time.Now()
+	cache, err := actor.RecordsOf[device](b.watcher, "device").Cache(ctx, actor.CacheConfig{MaxBytes: math.MaxInt})
+	if err != nil {
+		return err
+	}
+	defer cache.Close()
+	took, records := time.Since(began), cache.Stats().Records
+	if records != b.records+b.changes {
+		return fmt.Errorf("the cache has %d of %d records", records, b.records+b.changes)
+	}
+	fmt.Fprintf(b.out, "%-32s %8.1f s  %d records, %d bytes each\n", "starting a cache", took.Seconds(), records, (liveHeap()-before)/int64(records))
+	return nil
+}
+
+func liveHeap() int64 {
+	var memory runtime.MemStats
+	runtime.GC()
+	runtime.GC() // The first leaves the buffers of pools.
+	runtime.ReadMemStats(&memory)
+	return int64(memory.HeapAlloc)
 }
 
 // delay measures the time from the start of a commit in another process until watchers have it, and counts their requests.

@@ -1,4 +1,5 @@
-// Watch measures Records.Watch: its cost to writers, the first listing, following, requests and delay.
+// Watch measures Records.Watch: its cost to writers, the first listing, following, requests and delay. It
+// then starts a Records.Cache of all records.
 //
 //	go run ./bench/watch -engine postgres -rtt 20ms
 //
@@ -79,7 +80,7 @@ func run(ctx context.Context, c config, out io.Writer) (err error) {
 	}
 	defer b.watcher.Close(ctx)
 	fmt.Fprintf(out, "%s, with %v added to each of the watchers' round trips\n", db.About, c.database.RTT)
-	for _, measure := range []func(context.Context) error{b.commits, b.delay, b.throughput} {
+	for _, measure := range []func(context.Context) error{b.commits, b.delay, b.throughput, b.cacheStart} {
 		if err := measure(ctx); err != nil {
 			return err
 		}

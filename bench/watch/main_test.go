@@ -15,7 +15,7 @@ func TestRunVerifiesAndReportsEachLoad(t *testing.T) {
 	testkit.Slow(t)
 	var out strings.Builder
 	c := config{database: database.Options{Engine: "sqlite", Unsynced: true}, records: 200, changes: 100, watchers: 20, duration: time.Millisecond}
-	if err := run(t.Context(), c, &out); err != nil || strings.Count(out.String(), "\n") != 8 {
+	if err := run(t.Context(), c, &out); err != nil || strings.Count(out.String(), "\n") != 9 {
 		t.Errorf("%v\n%s", err, &out)
 	}
 }

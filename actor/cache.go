@@ -27,8 +27,6 @@ type CacheConfig struct {
 // for the latest changes. All waiting reads share the requests for them, and fail like [Records.Load] if those fail.
 //
 // The cache recovers by itself from an outage, a failover and a restore. It sends no request while nobody reads it.
-// On SQLite and rqlite, it can miss a restore only if that, and new writes that reuse the numbers of the lost changes, fall
-// between two consecutive requests of one refresh.
 type Cache[T any] struct {
 	records *Records[T]
 	core    *cache

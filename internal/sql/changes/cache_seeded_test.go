@@ -152,7 +152,7 @@ func (r *cacheRun) restore() (int, error) {
 	if _, err := r.transact(r.other); err != nil {
 		return 0, err
 	}
-	time.Sleep(200 * time.Millisecond) // The restore must not fall between a read of that write and its mark.
+	time.Sleep(time.Duration(r.random.IntN(12)) * time.Millisecond) // often in the middle of a refresh
 	n, err := r.transact(restored)
 	r.other = restored
 	r.target.Store(&restored)

@@ -19,6 +19,13 @@
 // process counts a write in its row of quorate_marks. A position names that row and that count. A database that has the
 // count also has everything that was read before it.
 //
+// The write must not go to a database that was restored since the read. On PostgreSQL it checks the server's start time.
+// On SQLite and rqlite it can only check that the counter has not gone back, which new writes may have made up for.
+//
+// A cache therefore writes its mark first there, with the counter's value in high. It may use the changes above high, but
+// its position stays below them. It reads them again after its next mark, and has lost its position if any is missing.
+// On rqlite the mark also takes the place of the entry that proves a read.
+//
 // A dump of PostgreSQL keeps the marks, but the ids in it are those of another server's transactions. The definition's row
 // in quorate_watched shows that, because its column tx no longer equals its xmin.
 //
@@ -27,5 +34,5 @@
 // A mark's token tells when it was begun, and low tells which changes had been made by then. Watchers begin a new mark
 // every hour, and [Trim] adds marks of its own, so that it needs no watcher. Once a mark is a week old, the changes below
 // its low are deleted, and quorate_watched.trimmed records that. If those are all changes, a row with the empty id takes
-// their place, so the counter never goes back. A mark is deleted once high, the seq of its last position, is lost.
+// their place, so the counter never goes back. A mark is deleted once high, which is at least the seq of its last position, is lost.
 package changes

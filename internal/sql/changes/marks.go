@@ -40,12 +40,12 @@ func (m marker) next(d engine.Dialect, now time.Time, pages []*page) (marker, en
 		}
 	}
 	// The count must go up by one, or a mark that a restore has taken back would prove its lost positions again.
-	write := `UPDATE quorate_marks SET writes=?4,high=?5 WHERE definition_id=?1 AND token=?3 AND writes=?4-1 AND ` + condition
+	write := `UPDATE quorate_marks SET writes=?4,high=` + sql.high + ` WHERE definition_id=?1 AND token=?3 AND writes=?4-1 AND ` + condition
 	if m.Writes == 1 {
 		// A process of 0.14 that trims by this mark must keep the newest change, because it puts no row in its place.
 		args = append(args, engine.Int(min(first.next.low(), first.next.Seq)))
-		write = fmt.Sprintf(`INSERT INTO quorate_marks(definition_id,token,writes,high,low) SELECT ?1,?3,?4,?5,?%d WHERE %s`+
-			` ON CONFLICT(definition_id,token) DO NOTHING`, len(args), condition)
+		write = fmt.Sprintf(`INSERT INTO quorate_marks(definition_id,token,writes,high,low) SELECT ?1,?3,?4,%s,?%d WHERE %s`+
+			` ON CONFLICT(definition_id,token) DO NOTHING`, sql.high, len(args), condition)
 	}
 	return m, engine.Statement{Name: "watch mark", SQL: write, Args: args}
 }

@@ -42,13 +42,15 @@ const (
 	following              // It reads the changes since its position.
 )
 
-// cursor tells what a watcher reads next. Copies share the position's map, which is never modified.
+// cursor tells what a watcher reads next. Copies share its maps, which are never modified.
 type cursor struct {
 	position
 	stage     stage
 	unlisted  selection // Its first prefix is being listed.
 	listed    string    // the last id of the listing
 	doublings int       // of the page's limits
+	// unproven has the ids of changes that were read, but are later than the mark. Only [direct] has any.
+	unproven map[string]bool
 }
 
 func (c cursor) maxRows() int64 { return pageRows << c.doublings }
@@ -106,8 +108,8 @@ func (c cursor) listStatement(sql *statements, args []engine.Value) engine.State
 // pageOf interprets the results of the cursor's statements. The next cursor still has the old mark.
 func (c cursor) pageOf(d engine.Dialect, state query.Row, found []query.Row) page {
 	trimmed, writes, head, witness, running := state.Int(0), state.Int(1), state.Int(2), state.Int(3), state.Text(4)
-	isProven := writes > 0 && writes >= c.Mark.Writes && c.low() >= trimmed
-	if state == nil || c.stage != starting && !isProven {
+	isProven := writes > 0 && writes >= c.Mark.Writes && (c.stage == starting || c.low() >= trimmed)
+	if state == nil || c.Mark != (mark{}) && !isProven {
 		return page{err: ErrPositionLost}
 	}
 	p := page{next: c, witness: witness}

@@ -23,6 +23,8 @@ type statements struct {
 	state string
 	// sameHistory is a condition: the database is still the one whose state had the witness ?2.
 	sameHistory string
+	// high is the value for quorate_marks.high, which is at least ?5.
+	high string
 	// probe selects the indexes of those positions in ?1 that may be behind or lost: see [cursor.probed].
 	probe string
 	// list, listBelow and changes select up to ?2 rows, and return the first of them that fit into ?3 bytes. A list goes
@@ -84,6 +86,7 @@ func forSQLite() statements {
 		tx:          `0`,
 		state:       stateColumns + head + ` AS head,` + head + ` AS witness` + ofDefinition + isLive,
 		sameHistory: head + `>=?2`,
+		high:        `max(?5,` + head + `)`,
 		probe:       probeOf(positions, headOf("p.definition"), isLive),
 		list:        listBelow(`x''`), // An id that is a blob sorts after all texts, and cannot be loaded.
 		listBelow:   listBelow(`substr(?5,2)`),
@@ -126,6 +129,7 @@ func forPostgres() statements {
 		tx:          `pg_current_xact_id()::text::bigint`,
 		state:       stateColumns + head + ` AS head,` + started + ` AS witness,` + running + ` AS running` + ofDefinition + isLive,
 		sameHistory: started + `=?2`,
+		high:        `?5`,
 		probe:       probeOf(positions, headOf("p.definition"), isLive+` AND `+areOpenRunning),
 		list:        listWhere(``),
 		listBelow:   listWhere(` AND y.id COLLATE "C"<substr(?5,2)`),

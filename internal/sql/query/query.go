@@ -59,12 +59,17 @@ type Store interface {
 
 // All runs statements on the latest state, and returns a result for each. An error has the name of the first.
 func All(ctx context.Context, s Store, stmts ...engine.Statement) ([]engine.Result, error) {
+	return AllAt(ctx, s, engine.Linearizable, stmts...)
+}
+
+// AllAt is All at any level.
+func AllAt(ctx context.Context, s Store, level engine.Consistency, stmts ...engine.Statement) ([]engine.Result, error) {
 	if len(stmts) == 0 {
 		return nil, nil
 	}
 	ctx, cancel := context.WithTimeout(ctx, s.TimeLimit())
 	defer cancel()
-	results, err := s.Engine().Query(enginectx.ByIndex.Mark(ctx), engine.Linearizable, stmts)
+	results, err := s.Engine().Query(enginectx.ByIndex.Mark(ctx), level, stmts)
 	if err == nil && len(results) != len(stmts) {
 		err = engine.ErrProtocol
 	}

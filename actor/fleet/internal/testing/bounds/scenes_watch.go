@@ -50,6 +50,7 @@ func ofWatches() []bound {
 		is("watch probe", 100, 0, "its keys and the schema"),
 		is("watch list", 100, 0, "a page, which here has one record"),
 		is("watch changes", few, 0, "a page, which here has one change"),
+		is("watch unproven", few, 0, "the changes since a mark, which here are none").only(onSQLite, onRqlite),
 		is("watch mark", few, 1, "its keys"),
 		is("watch trim", 100, 1, "the schema, and what has aged, which here is nothing"),
 		is("disable watch", 15_000, 4096, "a page of 4,096"),

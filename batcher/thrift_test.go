@@ -9,18 +9,21 @@ import (
 	"github.com/quorate/quorate/internal/base/hidden"
 )
 
-func TestAThriftyBatcherSendsSmallBatchesToANearServerInTurn(t *testing.T) {
+func TestAThriftyBatcherSendsSmallBatchesToANearOrSaturatedServerInTurn(t *testing.T) {
 	const ms = time.Millisecond
+	near, far, saturated := []time.Duration{8 * ms}, []time.Duration{20 * ms}, []time.Duration{20 * ms, 150 * ms, 150 * ms}
 	for name, c := range map[string]struct {
-		usual, ahead time.Duration // the first flight, and the one that the items find under way
+		earlier      []time.Duration // flights
+		ahead        time.Duration   // the flight that the items find under way
 		items, least int
 		want         time.Duration // how long the first of them waits
 	}{
-		"near":                {8 * ms, 8 * ms, 1, 0, 7 * ms},
-		"near, too few items": {8 * ms, 8 * ms, 1, 3, 1 * ms},
-		"near, many items":    {8 * ms, 8 * ms, worthARequest, 0, 1 * ms},
-		"near, a hung write":  {8 * ms, time.Second, 1, 0, 31 * ms},
-		"far":                 {20 * ms, 20 * ms, 1, 0, 4 * ms},
+		"near":                {near, 8 * ms, 1, 0, 7 * ms},
+		"near, too few items": {near, 8 * ms, 1, 3, 1 * ms},
+		"near, many items":    {near, 8 * ms, worthARequest, 0, 1 * ms},
+		"near, a hung write":  {near, time.Second, 1, 0, 31 * ms},
+		"far":                 {far, 20 * ms, 1, 0, 4 * ms},
+		"saturated":           {saturated, 100 * ms, 1, 0, 99 * ms},
 	} {
 		t.Run(name, func(t *testing.T) {
 			faketime.Test(t, func(t *testing.T) {
@@ -38,15 +41,17 @@ func TestAThriftyBatcherSendsSmallBatchesToANearServerInTurn(t *testing.T) {
 						t.Fatal(err)
 					}
 				}
-				submit(c.usual)
-				<-sent
-				time.Sleep(time.Second)
+				for _, flight := range c.earlier {
+					submit(flight)
+					<-sent
+					time.Sleep(time.Second)
+				}
 				submit(c.ahead)
 				<-sent
 				time.Sleep(ms)
 				queued := time.Now()
 				for range c.items {
-					submit(c.usual)
+					submit(ms)
 				}
 				if waited := (<-sent).Sub(queued); waited != c.want {
 					t.Errorf("the batch has waited %v, want %v", waited, c.want)

@@ -54,13 +54,9 @@ func (rd reader) withNews(ctx context.Context, reads []*read) ([]*read, error) {
 	if len(reads) == 0 {
 		return nil, nil
 	}
-	positions := make([][]any, len(reads))
-	for i, r := range reads {
-		positions[i] = r.at.probed()
-	}
-	text, _ := json.Marshal(positions) // cannot fail for these types
+	sql, args := rd.sql().probeFor(reads)
 	rd.onRequest()
-	rows, err := query.Rows(ctx, rd.db, "watch probe", rd.sql().probe, engine.Text(string(text)))
+	rows, err := query.Rows(ctx, rd.db, "watch probe", sql, args...)
 	if err != nil && !mayPass(err) {
 		return reads, nil // Reading their pages shows why.
 	}
@@ -73,6 +69,19 @@ func (rd reader) withNews(ctx context.Context, reads []*read) ([]*read, error) {
 		changed[i] = reads[n]
 	}
 	return changed, err
+}
+
+// probeFor returns the text and the arguments of a probe.
+func (sql *statements) probeFor(reads []*read) (string, []engine.Value) {
+	if at := reads[0].at; len(reads) == 1 && sql.probeOne != "" {
+		return sql.probeOne, []engine.Value{engine.Text(at.Definition), engine.Text(at.Mark.Token), engine.Int(at.Mark.Writes), engine.Int(at.Seq)}
+	}
+	positions := make([][]any, len(reads))
+	for i, r := range reads {
+		positions[i] = r.at.probed()
+	}
+	text, _ := json.Marshal(positions) // cannot fail for these types
+	return sql.probe, []engine.Value{engine.Text(string(text))}
 }
 
 func (rd reader) sql() *statements { return &dialects[rd.db.Engine().Traits().Dialect] }

@@ -27,6 +27,9 @@ type statements struct {
 	high string
 	// probe selects the indexes of those positions in ?1 that may be behind or lost: see [cursor.probed].
 	probe string
+	// probeOne, if set, is a cheaper probe whose parameters are the fields of one position. Each node of rqlite compiles a
+	// cache's probe twice for each round of reads.
+	probeOne string
 	// list, listBelow and changes select up to ?2 rows, and return the first of them that fit into ?3 bytes. A list goes
 	// from the id ?4 to before the id ?5, each a [query.Bound]. For changes, ?4 is a position's Seq, and on PostgreSQL ?5
 	// is its Open.
@@ -69,6 +72,8 @@ func forSQLite() statements {
 		join      = `executions e ON e.id=p.id AND e.definition_id||''=?1`
 		positions = `SELECT key AS n,json_extract(value,'$[0]') AS definition,json_extract(value,'$[1]') AS token,` +
 			`json_extract(value,'$[2]') AS writes,json_extract(value,'$[3]') AS seq FROM json_each(?1)`
+		isCurrent = `(SELECT writes FROM quorate_marks WHERE definition_id=?1 AND token=?2)>=?3` +
+			` AND NOT EXISTS(SELECT 1 FROM quorate_changes WHERE definition_id=?1 AND seq>?4)`
 	)
 	headOf := func(definition string) string {
 		return `coalesce((SELECT max(seq) FROM quorate_changes WHERE definition_id=` + definition + `),0)`
@@ -88,6 +93,7 @@ func forSQLite() statements {
 		sameHistory: head + `>=?2`,
 		high:        `max(?5,` + head + `)`,
 		probe:       probeOf(positions, headOf("p.definition"), isLive),
+		probeOne:    `SELECT 0 AS n WHERE NOT EXISTS(SELECT 1` + ofDefinition + isCurrent + ` AND ` + isLive + `)`,
 		list:        listBelow(`x''`), // An id that is a blob sorts after all texts, and cannot be loaded.
 		listBelow:   listBelow(`substr(?5,2)`),
 		changes:     withRecords(`SELECT seq AS seq,execution_id AS id FROM quorate_changes WHERE definition_id=?1 AND seq>?4 ORDER BY seq LIMIT ?2`, join),

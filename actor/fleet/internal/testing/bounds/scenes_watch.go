@@ -1,6 +1,10 @@
 package bounds
 
 import (
+	"context"
+	"sync"
+	"time"
+
 	"github.com/quorate/quorate/actor"
 	"github.com/quorate/quorate/internal/sql/changes"
 	"github.com/quorate/quorate/internal/sql/declared"
@@ -31,6 +35,17 @@ func (w *world) playWatch() {
 		w.ok(err)
 		break
 	}
+	idle, cancel := context.WithTimeout(w.ctx, 550*time.Millisecond)
+	defer cancel()
+	var watchers sync.WaitGroup
+	for range 2 { // They start apart, so a probe has two positions.
+		watchers.Go(func() {
+			for range records.Watch(idle, "") {
+			}
+		})
+		time.Sleep(220 * time.Millisecond)
+	}
+	watchers.Wait()
 	follower := must(changes.NewFollower(st, changes.Subject{Definition: "watched"}, func() {}))
 	for range 3 { // a listing, a page without news, and a probe
 		must(follower.Next(w.ctx))

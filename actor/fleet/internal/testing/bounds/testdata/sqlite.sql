@@ -15383,13 +15383,13 @@ WHERE coalesce(p.earlier,0)<?3;
 
 -- watch mark
 INSERT INTO quorate_marks(definition_id,token,writes,high,low)
-SELECT ?1,?3,?4,?5,?6
+SELECT ?1,?3,?4,max(?5,coalesce((SELECT max(seq) FROM quorate_changes WHERE definition_id=?1),0)),?6
 WHERE coalesce((SELECT max(seq) FROM quorate_changes WHERE definition_id=?1),0)>=?2
 ON CONFLICT(definition_id,token) DO NOTHING;
 
 -- watch mark
 UPDATE quorate_marks
-SET writes=?4,high=?5
+SET writes=?4,high=max(?5,coalesce((SELECT max(seq) FROM quorate_changes WHERE definition_id=?1),0))
 WHERE definition_id=?1
   AND token=?3
   AND writes=?4-1
@@ -15398,11 +15398,27 @@ WHERE definition_id=?1
 
 -- watch mark
 UPDATE quorate_marks
-SET writes=?4,high=?5
+SET writes=?4,high=max(?5,coalesce((SELECT max(seq) FROM quorate_changes WHERE definition_id=?1),0))
 WHERE definition_id=?1
   AND token=?3
   AND writes=?4-1
   AND coalesce((SELECT max(seq) FROM quorate_changes WHERE definition_id=?1),0)>=?2;
+
+-- watch probe
+SELECT 0 AS n
+WHERE NOT EXISTS(
+  SELECT 1
+  FROM quorate_watched w
+  WHERE w.definition_id=?1
+    AND (SELECT writes FROM quorate_marks WHERE definition_id=?1 AND token=?2)>=?3
+    AND NOT EXISTS(SELECT 1 FROM quorate_changes WHERE definition_id=?1 AND seq>?4)
+    AND (
+      SELECT count(*)
+      FROM sqlite_master
+      WHERE type='trigger'
+        AND name IN ('quorate_watch_inserted','quorate_watch_updated','quorate_watch_deleted','quorate_watch_moved')
+    )=4
+);
 
 -- watch probe
 SELECT p.n AS n
@@ -15488,6 +15504,12 @@ SET trimmed=(SELECT max(CASE WHEN writes=0 THEN low+1 ELSE low END) FROM quorate
 WHERE w.definition_id=?1
   AND w.trimmed<(SELECT max(CASE WHEN writes=0 THEN low+1 ELSE low END) FROM quorate_marks WHERE definition_id=?1 AND token<?2)
   AND true;
+
+-- watch unproven
+SELECT c.execution_id AS id,m.high AS high
+FROM quorate_marks m CROSS JOIN quorate_changes c
+WHERE m.definition_id=?1 AND m.token=?2 AND c.definition_id=?1 AND c.seq>m.high
+LIMIT ?3;
 
 -- write loop report
 DELETE FROM quorate_replies WHERE execution_id='quorate/loops' AND (expires+0<CAST(?1 AS BIGINT)/1000 OR call_id=?2);

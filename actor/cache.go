@@ -108,6 +108,7 @@ func (s *Snapshot[T]) Load(id string) (Record[T], error) {
 
 // LoadBy is like Load, but finds the record by a unique key, and fails as [Records.LoadBy] does. It searches only the ids
 // with the IDPrefix. The cache's first lookup by each key checks its declaration with a request, and visits all records.
+// That lookup fails once the cache is closed.
 func (s *Snapshot[T]) LoadBy(key string, values ...any) (Record[T], error) {
 	k, err := s.core.uniqueKeyOf(s.core.ctx, key, values)
 	if err != nil {

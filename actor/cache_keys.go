@@ -89,15 +89,19 @@ func (s *cacheState) copyIndexesTo(fork *cacheState) {
 	}
 }
 
-// uniqueKeyOf returns the key that the arguments of LoadBy name. It asks the database until that has once confirmed the
-// key's declaration, because a mistyped key would otherwise just find nothing.
+// uniqueKeyOf returns the key that the arguments of LoadBy name. The first lookup by each key asks the database whether the
+// key is declared, because a mistyped key would otherwise just find nothing.
 func (c *cache) uniqueKeyOf(ctx context.Context, key string, values []any) (keys.Key, error) {
 	k, err := c.set.keyOf(key, values)
-	if _, isDeclared := c.declared.Load(k.Field); err != nil || isDeclared {
+	if err != nil {
 		return k, err
 	}
+	if _, isConfirmed := c.declared.Load(k.Field); isConfirmed {
+		return k, nil
+	}
 	_, err = c.set.loadBy(ctx, k, nil).Await(ctx)
-	if err != nil && !errors.Is(err, store.ErrNotFound) && !errors.Is(err, store.ErrInvalidData) {
+	isDeclared := err == nil || errors.Is(err, store.ErrNotFound) || errors.Is(err, store.ErrInvalidData)
+	if !isDeclared {
 		return k, err
 	}
 	c.declared.Store(k.Field, nil)

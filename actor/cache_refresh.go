@@ -39,14 +39,17 @@ func (r *refresher) refresh() (*cacheState, error) {
 		return nil, r.tooLargeErr
 	}
 	c := r.cache
-	for began := time.Now(); ; {
+	began := time.Now()
+	for {
+		// A complete page has all writes that were acknowledged before its request.
 		p := &publication{seenWrites: c.writes.Load(), asOf: time.Now()}
 		isComplete, err := r.applyPage()
 		switch {
 		case err != nil:
 			return nil, err
 		case isComplete:
-			p.state, r.isShared, r.hasStarted = r.state, true, true
+			p.state = r.state
+			r.isShared, r.hasStarted = true, true
 			c.publish(p)
 			return p.state, nil
 		case r.hasStarted && time.Since(began) > c.set.s.st.TimeLimit(): // The caller's context limits the first listing.
@@ -55,6 +58,7 @@ func (r *refresher) refresh() (*cacheState, error) {
 	}
 }
 
+// applyPage reads the next page, and applies it to the state. It reports whether the state has then caught up.
 func (r *refresher) applyPage() (isComplete bool, _ error) {
 	st := r.cache.set.s.st
 	ctx, cancel := context.WithTimeoutCause(r.cache.ctx, st.TimeLimit(), failure.ErrTimeout)
@@ -76,15 +80,18 @@ func (r *refresher) applyPage() (isComplete bool, _ error) {
 	if err := r.checkSize(); err != nil {
 		return false, err
 	}
-	if r.state.expiring > 0 { // Reads can then judge the expiry without waiting.
-		_, err = hidden.Of(st).Expiry().Now(ctx)
+	if r.state.expiring > 0 {
+		// Read the database's clock now, so that readers can judge an expiry without waiting.
+		if _, err := hidden.Of(st).Expiry().Now(ctx); err != nil {
+			return false, readFailure(ctx, err)
+		}
 	}
-	return batch.IsComplete, readFailure(ctx, err)
+	return batch.IsComplete, nil
 }
 
 // readFailure returns the error for the reads of a round whose request had the context ctx.
 func readFailure(ctx context.Context, err error) error {
-	if err != nil && ctx.Err() != nil {
+	if ctx.Err() != nil {
 		return unavailable(failure.Why(err))
 	}
 	return err

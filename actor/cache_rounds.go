@@ -148,20 +148,25 @@ func (c *cache) hasOwnWrites(p *publication, id string) bool {
 	}
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	isLatest := p == c.published.Load() // unseen describes no other.
-	return isLatest && max(c.unseen[id], c.forgotten) <= p.seenWrites
+	if p != c.published.Load() {
+		return false // A newer publication has removed writes from unseen that p may lack.
+	}
+	lastWrite := max(c.unseen[id], c.forgotten)
+	return lastWrite <= p.seenWrites
 }
 
-// wrote tells of a write of the store, before that is acknowledged.
+// wrote notes a write of the cache's own store, so that reads of that record wait for a round. It is called before the write
+// is acknowledged.
 func (c *cache) wrote(definition, id string) {
-	if c.config.MaxAge == 0 || !c.concerns(definition, id) {
+	alwaysWaits := c.config.MaxAge == 0
+	if alwaysWaits || !c.concerns(definition, id) {
 		return
 	}
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	count := c.writes.Add(1)
 	c.unseen[id] = count
-	if len(c.unseen) > maxUnseenIDs {
+	if len(c.unseen) > maxUnseenIDs { // Instead of these ids, all records then count as written.
 		clear(c.unseen)
 		c.forgotten = count
 	}
@@ -223,7 +228,7 @@ func (c *cache) run(r *refresher) {
 			return
 		}
 		close(round.done)
-		// Callers that read again at once would otherwise just miss the next round.
+		// Let this round's readers return first. Those that read again at once then join the next round, instead of just missing it.
 		round.readers.Wait()
 		runtime.Gosched()
 	}

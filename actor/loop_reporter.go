@@ -109,6 +109,8 @@ func (r *reporter) start(ctx context.Context, queue polling.Queue) (stop func())
 	}
 }
 
+// tick updates the stored report. A report is written or deleted once in each interval, and a more severe one at once.
+// A loop without a report looks for those that crashed processes have left behind.
 func (r *reporter) tick(ctx context.Context) error {
 	report := r.observe()
 	isRenewalDue := time.Since(r.writtenAt) >= polling.ReportInterval

@@ -183,6 +183,21 @@ type tenure struct {
 	calling context.Context
 }
 
+// beginTenure returns a context for the relay's own requests, which also ends when the lease is lost, and the lease's tenure.
+func beginTenure(ctx context.Context, lease *coordination.Held) (_ context.Context, _ tenure, end func()) {
+	calling, endCalling := outlast(ctx, pageGrace)
+	ctx, cancel := context.WithCancel(ctx)
+	stopWatchingLease := context.AfterFunc(lease.Context(), func() {
+		cancel()
+		endCalling(context.Cause(lease.Context()))
+	})
+	return ctx, tenure{lease, calling}, func() {
+		stopWatchingLease()
+		cancel()
+		endCalling(nil)
+	}
+}
+
 // deliverUnder takes the lease and delivers messages. It returns nil once only held messages are left.
 func (r *relay) deliverUnder(ctx context.Context, lock *coordination.Lock) error {
 	lease, err := lock.Acquire(ctx)
@@ -190,24 +205,19 @@ func (r *relay) deliverUnder(ctx context.Context, lock *coordination.Lock) error
 		return err
 	}
 	defer func() { _ = lease.Release(ctx) }() // It continues in the background, or else the lease expires.
-	calling, endCalling := outlast(ctx, pageGrace)
-	defer endCalling(nil)
-	ctx, cancel := context.WithCancel(ctx)
-	defer cancel()
-	defer context.AfterFunc(lease.Context(), func() {
-		cancel()
-		endCalling(context.Cause(lease.Context()))
-	})()
+	ctx, t, endTenure := beginTenure(ctx, lease)
+	defer endTenure()
 
 	r.lingersUntil = time.Time{}
 	for {
-		hadMessages, err := r.deliverRound(ctx, tenure{lease, calling})
+		hadMessages, err := r.deliverRound(ctx, t)
 		if err != nil {
 			return err
 		}
 		if hadMessages {
 			continue
 		}
+		// After a delivery, the relay keeps the lease for a while, in case further messages come.
 		if time.Now().After(r.lingersUntil) {
 			return nil
 		}
@@ -232,14 +242,15 @@ func (r *relay) deliverRound(ctx context.Context, t tenure) (hadMessages bool, e
 	}
 	heldBefore := len(r.holds)
 	err = r.retryHeld(ctx, t)
-	return len(messages) > 0 || len(r.holds) < heldBefore, err
+	hasReleased := len(r.holds) < heldBefore
+	return len(messages) > 0 || hasReleased, err
 }
 
 // deliverInPages delivers messages, except those of the records that fail.
 func (r *relay) deliverInPages(ctx context.Context, t tenure, messages []message) error {
 	for len(messages) > 0 {
 		if r.failedRecords > 0 {
-			// Bad messages often come in a series. One from the other end tells that from an outage.
+			// The failures may be an outage, or a series of bad messages. Trying the last message's record next shows which.
 			moveToFront(messages, messages[len(messages)-1].Record)
 		}
 		if err := r.prepareCall(ctx, t); err != nil {

@@ -124,7 +124,10 @@ func (r *relay) retryHeld(ctx context.Context, t tenure) error {
 		return err
 	}
 	began := time.Now()
-	defer func() { r.retriesRestEnd = time.Now().Add(retryRest * min(time.Since(began), maxRetryPause/retryRest)) }()
+	defer func() {
+		rest := min(retryRest*time.Since(began), maxRetryPause)
+		r.retriesRestEnd = time.Now().Add(rest)
+	}()
 	for _, m := range messages {
 		if err := r.retry(ctx, t, m); err != nil {
 			return err

@@ -34,7 +34,8 @@ func (label listLabel) table() string {
 	return "quorate_labels"
 }
 
-// takeLabels validates the labels of the query. A key that orders the records becomes the first.
+// takeLabels validates the labels of the query, and stores them in l. A key that orders the records becomes the first label,
+// since that one is looked up in the index. A query by any key skips expired records.
 func (l *listBuilder) takeLabels(limits *Limits) error {
 	q := l.query
 	selections, err := keys.SelectAll(q.DefinitionID, q.Labels, q.From, q.Before)
@@ -106,19 +107,22 @@ func (l *listBuilder) fromSortedKey() {
 	l.add(" CROSS JOIN LATERAL (SELECT * FROM executions x WHERE " + l.inByteOrder("x.id") + "=l.execution_id OFFSET 0) e WHERE true")
 }
 
-// addKeyRange appends the ends of the range. A cursor replaces the end at which the list begins, since SQLite's index search
-// uses only one bound for each. It does so only if that narrows the range.
+// addKeyRange appends the lower and the upper bound of the key's range. SQLite's index search uses only one bound for each
+// end, so a cursor replaces the bound at which the list begins, unless it lies outside that bound.
 func (l *listBuilder) addKeyRange() {
-	r, at := l.keyRange, l.keyRange.Prefix+l.cursorKey
+	r, cursorKey := l.keyRange, l.keyRange.Prefix+l.cursorKey
 	hasCursor := l.query.Cursor != "" && l.isOrderedByKey()
-	if hasCursor && !l.isDescending() && at >= r.From {
-		l.addKeyCursor(">", at)
+	hasUpperBound := r.Before != ""
+	cursorIsLowerBound := hasCursor && !l.isDescending() && cursorKey >= r.From
+	cursorIsUpperBound := hasCursor && l.isDescending() && (!hasUpperBound || cursorKey < r.Before)
+	if cursorIsLowerBound {
+		l.addKeyCursor(">", cursorKey)
 	} else {
 		l.addID(" AND l.value>=", r.From)
 	}
-	if hasCursor && l.isDescending() && (r.Before == "" || at < r.Before) {
-		l.addKeyCursor("<", at)
-	} else if r.Before != "" {
+	if cursorIsUpperBound {
+		l.addKeyCursor("<", cursorKey)
+	} else if hasUpperBound {
 		l.addID(" AND l.value<", r.Before)
 	}
 }

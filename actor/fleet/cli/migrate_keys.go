@@ -107,7 +107,8 @@ func (c *call) declareKeys(ctx context.Context, eng engine.Engine, requests []ke
 	return nil
 }
 
-// fieldToDeclare takes a key's kinds from its text, or else from a declaration, or else from the stored records.
+// fieldToDeclare returns the field that a key's text means. It takes the kinds from an existing declaration, or else from
+// the text, or else from the stored records.
 func (c *call) fieldToDeclare(ctx context.Context, s *store.Store, declared oncall.DeclaredKeys, text oncall.KeyText) (keys.Field, error) {
 	field, isDeclared, err := declared.Find(text)
 	if isDeclared || err != nil {
@@ -122,16 +123,24 @@ func (c *call) fieldToDeclare(ctx context.Context, s *store.Store, declared onca
 			return field, err
 		}
 	}
-	if field.Name != text.Key.String() {
+	if hasInferredKinds := field.Name != text.Key.String(); hasInferredKinds {
 		c.note("Judging by %s, the key is %s.", number(len(sample), "record"), field.Argument())
 	}
+	return field, c.warnOfMissingFields(field, sample)
+}
+
+// warnOfMissingFields warns of each field of a key that no record of the sample has, since its name may be mistyped.
+func (c *call) warnOfMissingFields(field keys.Field, sample keys.Sample) error {
 	spec, err := field.Spec()
+	if err != nil {
+		return err
+	}
 	for _, p := range spec {
 		if !sample.Has(p) {
 			c.note("Warning: no recent record of %q has the field %s. If some should, check the definition and the field's name in JSON.", field.Definition, p.Name)
 		}
 	}
-	return field, err
+	return nil
 }
 
 // sampleSize is how many records are read for the kinds of a key.

@@ -55,15 +55,18 @@ func byPattern(failures []failing) (groups []failing) {
 	for i, f := range failures {
 		texts[i] = f.Error
 	}
-	patterns, at := errortext.Patterns(texts), make(map[[2]string]int)
+	patterns := errortext.Patterns(texts)
+	at := make(map[[2]string]int) // the index in groups, by definition and pattern
 	for _, f := range failures {
-		key := [2]string{f.DefinitionID, patterns[f.Error]}
+		pattern := patterns[f.Error]
+		key := [2]string{f.DefinitionID, pattern}
 		if _, isKnown := at[key]; !isKnown {
 			at[key] = len(groups)
-			groups = append(groups, failing{Kind: f.Kind, DefinitionID: f.DefinitionID, Error: key[1], Thing: f.Thing, texts: make(map[string]int)})
+			groups = append(groups, failing{Kind: f.Kind, DefinitionID: f.DefinitionID, Error: pattern, Thing: f.Thing, texts: make(map[string]int)})
 		}
-		plus(&groups[at[key]].Count, f.Count)
-		groups[at[key]].texts[errortext.Literal(f.Error)] += f.N
+		group := &groups[at[key]]
+		plus(&group.Count, f.Count)
+		group.texts[errortext.Literal(f.Error)] += f.N
 	}
 	slices.SortStableFunc(groups, func(a, b failing) int { return b.N - a.N })
 	return groups

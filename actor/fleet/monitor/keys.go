@@ -87,9 +87,11 @@ func (r *request) keysOf(x *store.Execution, shown string) (all []shownKey, _ er
 		}
 		k := shownKey{Name: key.Name}
 		for i, text := range key.Values {
-			value := linkedText{Text: oncall.FilterBy(key.Field, text).Values}
-			if f := oncall.FilterBy(key.Field, key.Values[:i+1]...); f.Values != "" && r.canList(f) {
-				value.Link = linkToRecords(f)
+			quoted := oncall.FilterBy(key.Field, text).Values
+			value := linkedText{Text: quoted}
+			upToValue := oncall.FilterBy(key.Field, key.Values[:i+1]...)
+			if upToValue.Values != "" && r.canList(upToValue) {
+				value.Link = linkToRecords(upToValue)
 			}
 			k.Values = append(k.Values, value)
 		}
@@ -106,7 +108,8 @@ func (r *request) canList(f oncall.KeyFilter) bool {
 // maxKeyLookups is how many keys a search tries.
 const maxKeyLookups = 20
 
-// lookByKeys adds the records that a search finds through keys. The box goes to them only if it has found nothing else.
+// lookByKeys adds a link to l for each key by which a search finds records. If one key is all that the search finds besides
+// jobs, it also sets l.beside, to which the search box can then go directly.
 func (r *request) lookByKeys(l *listOfJobs, text string) error {
 	filters, err := r.filtersFor(text)
 	if err != nil {
@@ -114,8 +117,8 @@ func (r *request) lookByKeys(l *listOfJobs, text string) error {
 	}
 	pages := make([]*actor.Future[store.Page], len(filters))
 	for i, f := range filters {
-		q, _ := f.Query() // It has been tried.
-		q.Limit = 2
+		q, _ := f.Query() // filtersFor has validated it.
+		q.Limit = 2       // One of them may be l.Named, which has its own link.
 		pages[i] = r.h.fleet.Store().List(r.Context(), q)
 	}
 	for i, f := range filters {
@@ -123,37 +126,53 @@ func (r *request) lookByKeys(l *listOfJobs, text string) error {
 		if err != nil {
 			return err
 		}
-		if !slices.ContainsFunc(page.Items, func(it store.Summary) bool { return it.ID != l.Named }) {
+		findsOthers := slices.ContainsFunc(page.Items, func(it store.Summary) bool { return it.ID != l.Named })
+		if !findsOthers {
 			continue
 		}
-		l.beside = nil
-		if l.Named == "" && l.Handlers == "" && len(l.ByKeys) == 0 {
+		if isOnlyResult := l.Named == "" && l.Handlers == "" && len(l.ByKeys) == 0; isOnlyResult {
 			l.beside = addressOf(f)
+		} else {
+			l.beside = nil
 		}
 		l.ByKeys = append(l.ByKeys, linkedText{f.Field.Definition + ":" + f.Field.Text(), linkToRecords(f)})
 	}
 	return nil
 }
 
-// filtersFor returns the valid filters that a search may mean. First come the keys that it names, and then all keys with
-// the whole text as their first value, the unique ones first.
+// filtersFor returns the valid filters that a search may mean. First come the keys that it names. Then come all keys with
+// the whole text as their first value.
 func (r *request) filtersFor(text string) ([]oncall.KeyFilter, error) {
 	ready, err := oncall.ReadyKeys(r.Context(), r.h.fleet.Store().Sync().Engine())
+	if err != nil {
+		return nil, err
+	}
+	named := ready.NamedBy(text)
+	r.hintAtInvalid(named)
+	filters := slices.Concat(named, filtersByFirstValue(ready, text))
+	filters = slices.DeleteFunc(filters, func(f oncall.KeyFilter) bool { return !r.canList(f) })
+	return filters[:min(len(filters), maxKeyLookups)], nil
+}
+
+// filtersByFirstValue returns a filter for each key, the unique ones first.
+func filtersByFirstValue(ready oncall.DeclaredKeys, value string) []oncall.KeyFilter {
 	var unique, others []oncall.KeyFilter
 	for _, d := range ready {
-		f := oncall.FilterBy(d.Field, text)
+		f := oncall.FilterBy(d.Field, value)
 		if d.IsUnique {
 			unique = append(unique, f)
 		} else {
 			others = append(others, f)
 		}
 	}
-	named := ready.NamedBy(text)
-	for _, f := range named {
+	return append(unique, others...)
+}
+
+// hintAtInvalid tells the user why a key cannot answer a filter.
+func (r *request) hintAtInvalid(filters []oncall.KeyFilter) {
+	for _, f := range filters {
 		if _, err := f.Query(); err != nil {
 			r.Hints = append(r.Hints, hint{Text: "The key " + f.Field.String() + " cannot be searched in this way: " + err.Error() + "."})
 		}
 	}
-	filters := slices.DeleteFunc(slices.Concat(named, unique, others), func(f oncall.KeyFilter) bool { return !r.canList(f) })
-	return filters[:min(len(filters), maxKeyLookups)], err
 }

@@ -84,7 +84,9 @@ func (r *request) namedMessage(*deed) (*target, error) {
 	if err != nil {
 		return nil, err
 	}
-	if asked := r.Get("sure"); m == nil || asked != "" && asked != m.Mark {
+	confirmedMark := r.Get("sure") // It is empty until the user has confirmed.
+	isReplaced := m != nil && confirmedMark != "" && confirmedMark != m.Mark
+	if m == nil || isReplaced {
 		return nil, &refusal{http.StatusConflict, "This message is no longer waiting. Nothing was changed."}
 	}
 	t := &target{What: m.Describe(), sure: m.Mark, executions: m.Executions()}

@@ -26,11 +26,14 @@ func (d direct) next(ctx context.Context, at cursor, last *lastRead) (*read, err
 	expectsNews := last != nil && (last.hasNews || !last.isComplete)
 	isQuiet := at.stage == following && len(at.unproven) == 0 && !expectsNews
 	err := Persist(ctx, func() error {
-		if isQuiet {
+		if isQuiet { // Probably nothing has changed, which a small statement can confirm.
 			changed, err := d.withNews(enginectx.Brief.Mark(ctx), []*read{r})
+			if err != nil {
+				return err
+			}
 			if len(changed) == 0 {
 				r.page = page{next: at, isComplete: true}
-				return err
+				return nil
 			}
 		}
 		if d.db.Engine().Traits().Dialect == engine.SQLite {

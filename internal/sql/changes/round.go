@@ -48,8 +48,8 @@ type reader struct {
 	onRequest func()
 }
 
-// withNews returns those of some reads whose last page was complete that may now have another. It takes one small
-// statement for all of them.
+// withNews takes reads that have caught up, and returns those that may have new changes. It sends one small statement
+// for all of them.
 func (rd reader) withNews(ctx context.Context, reads []*read) ([]*read, error) {
 	if len(reads) == 0 {
 		return nil, nil
@@ -58,7 +58,10 @@ func (rd reader) withNews(ctx context.Context, reads []*read) ([]*read, error) {
 	rd.onRequest()
 	rows, err := query.Rows(ctx, rd.db, "watch probe", sql, args...)
 	if err != nil && !mayPass(err) {
-		return reads, nil // Reading their pages shows why.
+		return reads, nil // The read of their pages will meet the same error, and report it to each watcher.
+	}
+	if err != nil {
+		return nil, err
 	}
 	changed := make([]*read, len(rows))
 	for i, row := range rows {
@@ -68,7 +71,7 @@ func (rd reader) withNews(ctx context.Context, reads []*read) ([]*read, error) {
 		}
 		changed[i] = reads[n]
 	}
-	return changed, err
+	return changed, nil
 }
 
 // probeFor returns the text and the arguments of a probe.

@@ -56,21 +56,26 @@ func definitionsWithChanges(ctx context.Context, db query.Store) ([]query.Row, e
 		` WHERE (SELECT 1 FROM quorate_changes c WHERE c.definition_id=w.definition_id AND c.execution_id>'' LIMIT 1)=1`)
 }
 
+// trimDefinition raises the definition's quorate_watched.trimmed, and deletes the changes below it, a page at a time.
 func trimDefinition(ctx context.Context, db query.Store, definition engine.Value) error {
 	sql := &dialects[db.Engine().Traits().Dialect]
-	// The changes that a dump has brought from another server are of no use to any position.
-	below := `(SELECT CASE WHEN ` + sql.isOurs + ` THEN w.trimmed ELSE 9223372036854775807 END` + ofDefinition + `true)`
-	page := engine.Statement{Name: "watch trim", SQL: sql.deleteBelow(below), Args: []engine.Value{definition, engine.Int(pageRows)}}
-	stmts := append(sql.advanceTrimmed(definition, clock.Now(db.Engine())), page)
+	// The changes that a dump has brought from another server are of no use to any position, so all of them go.
+	const aboveAll = `9223372036854775807`
+	bound := `(SELECT CASE WHEN ` + sql.isOurs + ` THEN w.trimmed ELSE ` + aboveAll + ` END` + ofDefinition + `true)`
+	deletePage := engine.Statement{Name: "watch trim", SQL: sql.deleteBelow(bound), Args: []engine.Value{definition, engine.Int(pageRows)}}
+	stmts := append(sql.advanceTrimmed(definition, clock.Now(db.Engine())), deletePage)
 	for {
 		results, err := write(ctx, db, stmts...)
-		if err != nil || results[len(results)-1].RowsAffected < pageRows {
+		if err != nil {
 			return err
+		}
+		if deleted := results[len(results)-1].RowsAffected; deleted < pageRows {
+			return nil
 		}
 		if !retry.Sleep(ctx, trimRest) {
 			return retry.Ended(ctx)
 		}
-		stmts = []engine.Statement{page}
+		stmts = []engine.Statement{deletePage}
 	}
 }
 
@@ -89,12 +94,16 @@ func (sql *statements) advanceTrimmed(definition engine.Value, now time.Time) []
 	present := []engine.Value{definition, tokenPrefixAt(now.Truncate(timeMarkStep).Add(timeMarkStep))}
 	old := []engine.Value{definition, tokenPrefixAt(now.Add(-retention))}
 	return []engine.Statement{
+		// Add a mark for the present period, unless an earlier mark covers all changes.
 		{Name: "watch trim", Args: present, SQL: `INSERT INTO quorate_marks(definition_id,token,writes,high,low) SELECT ?1,?2,0,0,` + sql.settled + `-1` +
 			ofDefinition + sql.isOurs + ` AND ` + sql.settled + `>coalesce((SELECT ` + allowed + marks + `),0) ON CONFLICT(definition_id,token) DO NOTHING`},
+		// Raise trimmed to what the old marks allow.
 		{Name: "watch trim", Args: old, SQL: `UPDATE quorate_watched AS w SET trimmed=` + horizon + `,tx=` + sql.tx +
 			` WHERE w.definition_id=?1 AND w.trimmed<` + horizon + ` AND ` + sql.isOurs},
+		// If that covers all changes, a placeholder keeps the counter from going back.
 		{Name: "watch trim", Args: only, SQL: `INSERT INTO quorate_changes(definition_id,execution_id,seq) SELECT ?1,'` + placeholderID + `',w.trimmed` +
 			ofDefinition + sql.isOurs + ` AND w.trimmed>` + sql.head + ` ON CONFLICT(definition_id,execution_id) DO UPDATE SET seq=excluded.seq`},
+		// Delete the old marks whose positions are all lost.
 		{Name: "watch trim", Args: old, SQL: `DELETE` + oldMarks + ` AND high+1<(SELECT trimmed FROM quorate_watched WHERE definition_id=?1)`},
 	}
 }

@@ -32,35 +32,50 @@ type Declaration struct {
 
 // Declarations returns all declarations, in order.
 func Declarations(ctx context.Context, eng engine.Engine) (all []Declaration, _ error) {
-	d := eng.Traits().Dialect
-	hasGaps := `NULL` // A database that only release 0.14 has used lacks the tables of sorted keys, and the checks among them.
-	var lists []string
-	for _, form := range []Form{Sorted, Plain} {
-		set := form.Set()
-		exists, err := set.Exists(ctx, eng)
-		if err != nil {
-			return nil, err
-		}
-		if !exists {
-			continue
-		}
-		if form == Sorted {
-			hasGaps = `(SELECT c.has_gaps FROM quorate_keys_checked c WHERE c.name=f.name)`
-		}
-		lists = append(lists, `SELECT f.definition_id AS definition_id,f.field AS field,f.is_unique AS is_unique,f.name AS name,`+
-			`CASE WHEN `+set.HasTriggers(d, "f.definition_id")+` THEN f.ready ELSE 0 END AS ready,`+
-			`CASE WHEN `+set.IsOutdated(d)+` THEN -1 ELSE coalesce(`+hasGaps+`,-1) END AS has_gaps FROM `+set.List+` f`)
+	hasSorted, err := Sorted.Set().Exists(ctx, eng)
+	if err != nil {
+		return nil, err
 	}
-	if len(lists) == 0 {
+	hasPlain, err := Plain.Set().Exists(ctx, eng)
+	if err != nil {
+		return nil, err
+	}
+	hasChecks := hasSorted // Their table is created with those of sorted keys, which release 0.14 lacks.
+	d := eng.Traits().Dialect
+	var queries []string
+	if hasSorted {
+		queries = append(queries, Sorted.declarationsSQL(d, hasChecks))
+	}
+	if hasPlain {
+		queries = append(queries, Plain.declarationsSQL(d, hasChecks))
+	}
+	if len(queries) == 0 {
 		return nil, nil
 	}
-	rows, err := read(ctx, eng, engine.Statement{SQL: strings.Join(lists, ` UNION ALL `) + ` ORDER BY 1,2,3`})
+	rows, err := read(ctx, eng, engine.Statement{SQL: strings.Join(queries, ` UNION ALL `) + ` ORDER BY 1,2,3`})
 	for _, row := range rows {
-		found := Declaration{Field: Field{row.Text(0), row.Text(1)}, IsUnique: row.Int(2) == 1, name: row.Text(3), IsReady: row.Int(4) == 1}
-		found.IsChecked, found.hasGaps = found.IsReady && row.Int(5) >= 0, row.Int(5) == 1
-		all = append(all, found)
+		isReady, gaps := row.Int(4) == 1, row.Int(5)
+		all = append(all, Declaration{
+			Field:     Field{row.Text(0), row.Text(1)},
+			IsUnique:  row.Int(2) == 1,
+			name:      row.Text(3),
+			IsReady:   isReady,
+			IsChecked: isReady && gaps >= 0,
+			hasGaps:   gaps == 1,
+		})
 	}
 	return all, err
+}
+
+// declarationsSQL returns the query for a form's declarations. Its column has_gaps is -1 for one that has not been checked.
+func (f Form) declarationsSQL(d engine.Dialect, hasChecks bool) string {
+	set, hasGaps := f.Set(), `NULL`
+	if hasChecks {
+		hasGaps = `(SELECT c.has_gaps FROM quorate_keys_checked c WHERE c.name=f.name)`
+	}
+	return `SELECT f.definition_id AS definition_id,f.field AS field,f.is_unique AS is_unique,f.name AS name,` +
+		`CASE WHEN ` + set.HasTriggers(d, "f.definition_id") + ` THEN f.ready ELSE 0 END AS ready,` +
+		`CASE WHEN ` + set.IsOutdated(d) + ` THEN -1 ELSE coalesce(` + hasGaps + `,-1) END AS has_gaps FROM ` + set.List + ` f`
 }
 
 // Request asks for a declaration.
@@ -108,10 +123,12 @@ func Declare(ctx context.Context, eng engine.Engine, r Request) error {
 			return fmt.Errorf(format, engine.ErrSchema, all[at].Field.Name, all[at].Field.Argument())
 		}
 		if at := slices.IndexFunc(all, r.isServedBy); at >= 0 {
-			if d := all[at]; d.IsChecked && !(d.hasGaps && r.RefusesGaps) {
+			existing := all[at]
+			mayHaveRefusedGaps := existing.hasGaps && r.RefusesGaps
+			if existing.IsChecked && !mayHaveRefusedGaps {
 				return nil
 			}
-			r.IsUnique = all[at].IsUnique
+			r.IsUnique = existing.IsUnique // Check that declaration, instead of adding an index beside a unique key.
 		}
 		if err := r.build(ctx, eng); err != nil {
 			return err
@@ -133,6 +150,8 @@ func CheckAll(ctx context.Context, eng engine.Engine) error {
 	return err
 }
 
+// build stores the declaration, gives all records their keys, and puts the declaration in force. It withdraws a new
+// declaration that a record violates.
 func (r Request) build(ctx context.Context, eng engine.Engine) error {
 	form := r.Field.Form()
 	change := form.changeOf(eng, r.Command, r.insertion(), noteChange)
@@ -143,9 +162,12 @@ func (r Request) build(ctx context.Context, eng engine.Engine) error {
 		return err
 	}
 	all, err := Declarations(ctx, eng)
-	at := slices.IndexFunc(all, func(d Declaration) bool { return d.Field == r.Field && d.IsUnique == r.IsUnique })
-	if err != nil || at < 0 {
+	if err != nil {
 		return err
+	}
+	at := slices.IndexFunc(all, func(d Declaration) bool { return d.Field == r.Field && d.IsUnique == r.IsUnique })
+	if at < 0 {
+		return nil // Another process has withdrawn it, so Declare starts again.
 	}
 	// The triggers of a write in flight may have run before the declaration was stored.
 	if err := change.AwaitWriters(ctx, eng); err != nil {

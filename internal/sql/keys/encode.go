@@ -37,7 +37,8 @@ func member(object, name string) string {
 	return found
 }
 
-// plainMember is like member, but prefers the exact name: see [declared.PlainRows].
+// plainMember returns the JSON of the member that a plain key reads: the one with exactly that name, or else the result of
+// [member]. [declared.PlainRows] does the same in SQL.
 func plainMember(object, name string) string {
 	found := null
 	for key, value := range jsontext.Parts(object) {
@@ -90,28 +91,34 @@ func textOf(value string) string {
 }
 
 // encode returns the encoding of a JSON value in the field i, or false if the value is of another kind.
-func (s Spec) encode(i int, value string) (string, bool) {
-	p, isString := s[i], value[0] == '"'
-	var high, low int64
-	fits := true
-	switch {
-	case value[0] == '{' || value[0] == '[':
+func (s Spec) encode(i int, value string) (_ string, fits bool) {
+	p := s[i]
+	if isScalar := value[0] != '{' && value[0] != '['; !isScalar {
 		return "", false
-	case p.Kind == Text:
-		return p.encodeText(textOf(value)), true
-	case value == null:
-	case p.Kind == Time:
-		high, low, fits = splitTime(textOf(value))
-	case isString:
-		return "", false
-	default:
-		high, low, fits = splitNumber(textOf(value))
 	}
+	if p.Kind == Text {
+		return p.encodeText(textOf(value)), true
+	}
+	high, low, fits := p.pairOf(value)
 	if s.opposesIndex(i) {
 		high, low = -high, -low
 	}
 	pair := strconv.AppendInt(make([]byte, 0, declared.PairSize), declared.HighOffset+high, 10)
 	return string(strconv.AppendInt(pair, declared.LowOffset+low, 10)), fits
+}
+
+// pairOf returns the two integers for the JSON of a number, a bool or a time.
+func (p Part) pairOf(value string) (high, low int64, fits bool) {
+	isString := value[0] == '"'
+	switch {
+	case value == null:
+		return 0, 0, true
+	case p.Kind == Time:
+		return splitTime(textOf(value))
+	case isString:
+		return 0, 0, false
+	}
+	return splitNumber(textOf(value))
 }
 
 func (p Part) encodeText(text string) string {
@@ -133,7 +140,8 @@ func splitTime(text string) (seconds, nanoseconds int64, ok bool) {
 	return t.Unix() - time.Time{}.Unix(), int64(t.Nanosecond()), err == nil
 }
 
-// splitNumber takes a valid JSON number.
+// splitNumber returns the two integers for a valid JSON number. high has its power of ten and its first ten digits, and low
+// has the next ten digits. It returns false if the power is out of range.
 func splitNumber(text string) (high, low int64, ok bool) {
 	unsigned, isNegative := strings.CutPrefix(strings.ToLower(text), "-")
 	mantissa, exponent, _ := strings.Cut(unsigned, "e")
@@ -167,6 +175,7 @@ func (f Field) UniqueIn(context string) []string {
 	return values
 }
 
+// in implements In and UniqueIn. If needsLast is true, it leaves out the keys whose last field is empty.
 func (f Field) in(context string, needsLast bool) (values []string, fits bool) {
 	if f.Form() == Plain {
 		if text := textOf(plainMember(context, f.Name)); text != "" {
@@ -181,7 +190,7 @@ func (f Field) in(context string, needsLast bool) (values []string, fits bool) {
 	return spec.firstFieldsIn(context, len(spec), needsLast)
 }
 
-// firstFieldsIn returns the beginnings of a context's keys, which have n fields.
+// firstFieldsIn returns the encoding of the first n fields of each key in a context. needsLast is as for [Field.in].
 func (s Spec) firstFieldsIn(context string, n int, needsLast bool) (values []string, fits bool) {
 	values = []string{""}
 	for i, p := range s[:n] {
@@ -189,7 +198,8 @@ func (s Spec) firstFieldsIn(context string, n int, needsLast bool) (values []str
 		if needsLast && i == len(s)-1 {
 			found = slices.DeleteFunc(found, isEmpty)
 		}
-		if values, fits = s.extend(values, i, found); !fits {
+		values, fits = s.extend(values, i, found)
+		if !fits {
 			return nil, false
 		}
 	}

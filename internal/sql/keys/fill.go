@@ -54,41 +54,45 @@ type filling struct {
 	hasGaps  bool
 }
 
-// run stops at a record that violates the declaration. It also stops once the declaration is gone, or another process has
-// checked it. It only reads until a record lacks its keys, so it soon passes what an interrupted run has done.
+// run gives all records their keys, or returns the violation by the first record that cannot have them. It ends early if the
+// declaration is gone, or another process has checked it.
+//
+// It verifies a page, repairs it if necessary, and verifies it again. So it only reads what an interrupted run has done.
 func (f *filling) run(ctx context.Context) (violation, err error) {
 	sql := fillSQL{f.Field.Form(), f.eng.Traits().Dialect}
 	var pages pace
-	var found finding
 	for {
-		if found.lacksKeys || found.hasStaleKeys {
-			if err := pages.writePage(ctx, f.eng, f.repairs(sql, found)...); err != nil {
-				return nil, err
-			}
-		}
 		rows, err := read(ctx, f.eng, engine.Statement{Name: "verify keys", SQL: sql.verify(), Args: f.args()})
 		if err != nil {
 			return nil, err
 		}
-		if found, violation = f.advance(rows); violation != nil {
+		found, violation := f.advance(rows)
+		if violation != nil {
 			wasOrphan, err := f.freeOrphan(ctx, violation)
 			if !wasOrphan {
 				return violation, err
 			}
-			found.lacksKeys = true
+			found.lacksKeys = true // The record can now get the key.
 		}
 		if f.Progress != nil {
 			f.Progress(f.records)
 		}
-		if found == (finding{}) && len(rows) < pageSize {
+		if isLastPage := len(rows) < pageSize; isLastPage && !found.needsRepair() {
 			return nil, nil
 		}
-		found.lacksKeys = found.lacksKeys || pages.isProductive // The next page probably needs its keys too.
+		// After a page that needed its keys, the next one probably does too. It gets them without being verified first.
+		if found.needsRepair() || pages.isProductive {
+			if err := pages.writePage(ctx, f.eng, f.repairs(sql, found)...); err != nil {
+				return nil, err
+			}
+		}
 	}
 }
 
 // finding is what is wrong with the stored keys of a page.
 type finding struct{ lacksKeys, hasStaleKeys bool }
+
+func (f finding) needsRepair() bool { return f.lacksKeys || f.hasStaleKeys }
 
 func (f *filling) repairs(sql fillSQL, found finding) (stmts []engine.Statement) {
 	if found.hasStaleKeys {
@@ -97,8 +101,10 @@ func (f *filling) repairs(sql fillSQL, found finding) (stmts []engine.Statement)
 	return append(stmts, engine.Statement{Name: "fill keys", SQL: sql.insert(), Args: f.args()}, noteChange)
 }
 
-// advance moves the cursor to just before the first record whose keys are wrong. A record still lacks a key after its page
-// was written if the page has shifted since, or if the key's holder has gone.
+// advance takes the rows of [fillSQL.verify], and moves the cursor to just before the first record whose keys are wrong. It
+// returns what is wrong with the page, and stops at a record that violates the declaration.
+//
+// A record may lack a key even after its page was repaired, because the page has shifted, or the key's holder has gone.
 func (f *filling) advance(rows []query.Row) (found finding, violation error) {
 	for _, row := range rows {
 		list, id, verdict, holder := row.Text(0), row.Text(1), declared.Verdict(row.Int(2)), row.Text(3)
@@ -109,7 +115,7 @@ func (f *filling) advance(rows []query.Row) (found finding, violation error) {
 		f.hasGaps = f.hasGaps || isGap
 		found.lacksKeys = found.lacksKeys || matching < wanted
 		found.hasStaleKeys = found.hasStaleKeys || matching < stored
-		if found == (finding{}) {
+		if !found.needsRepair() {
 			f.list, f.id = list, id
 			f.records++
 		}
@@ -144,7 +150,8 @@ func (f *filling) freeOrphan(ctx context.Context, violation error) (wasOrphan bo
 // conclusion returns the statements that put the declaration in force.
 func (f *filling) conclusion() []engine.Statement {
 	list, name := f.Field.Form().Set().List, engine.Text(f.name)
-	// A run that another process's check has cut short knows nothing of gaps, unless it has looked for a check without any.
+	// Another process may have stored its check first, and so ended this run early. Its finding about gaps then stays.
+	// But a run that refuses gaps has ended only because there are none.
 	onConflict := `DO NOTHING`
 	if f.RefusesGaps {
 		onConflict = `DO UPDATE SET has_gaps=0`

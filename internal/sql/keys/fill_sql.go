@@ -20,7 +20,8 @@ type fillSQL struct {
 // isUnique tells that the declaration is unique.
 const isUnique = `?1>='` + declared.UniqueMark + `'`
 
-// page selects the records after the cursor. It is empty once the declaration is gone, or has been checked well enough.
+// page selects the records after the cursor. It is empty once the declaration is gone, or another process has checked it.
+// If gaps are refused, only a check that has found none counts.
 func (s fillSQL) page() string {
 	column := "definition_id"
 	if s.dialect == engine.PostgreSQL {

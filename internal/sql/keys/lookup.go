@@ -22,26 +22,29 @@ type Lookup struct {
 func LookupOf(t reflect.Type, definition, key string, values []any) (Lookup, error) {
 	typed, err := Bind(t, key)
 	if err != nil {
-		return untypedLookup(definition, key, values, err)
+		if lookup, isPlain := plainLookup(definition, key, values); isPlain { // A type such as a map has no fields to bind.
+			return lookup, nil
+		}
+		return Lookup{}, err
 	}
 	forms, err := typed.formsOfAll(values)
 	isUnordered := len(values) < len(typed.fields) && !typed.fields[len(values)].isOrdered
 	return Lookup{Field{definition, typed.Name}, forms, isUnordered}, err
 }
 
-// untypedLookup serves a type that lacks the field, such as a map. Only a plain key needs no type, so any other fails with
-// the error of [Bind].
-func untypedLookup(definition, key string, values []any, unbound error) (Lookup, error) {
+// plainLookup returns the lookup of a plain key, which needs no type. It returns false unless the key is a bare name, and
+// has one text or integer as its value.
+func plainLookup(definition, key string, values []any) (_ Lookup, isPlain bool) {
 	spec, err := Parse(key)
 	if err != nil || !spec.IsBareName() || len(values) != 1 {
-		return Lookup{}, unbound
+		return Lookup{}, false
 	}
 	value, _ := Freeze(values[0]).(frozen)
 	isInteger := value.kind == Number && !strings.ContainsAny(value.json, ".e")
 	if value.kind != Text && !isInteger {
-		return Lookup{}, unbound
+		return Lookup{}, false
 	}
-	return Lookup{Field: Field{definition, spec[0].Name}, Values: [][]string{{value.json}}}, nil
+	return Lookup{Field: Field{definition, spec[0].Name}, Values: [][]string{{value.json}}}, true
 }
 
 // Label returns the label that selects the records with the values.
@@ -88,6 +91,7 @@ func (l Lookup) plainKey() (Key, error) {
 	return k, k.Check()
 }
 
+// prefixes returns the beginnings of the sorted keys that have the values. There is one for each combination of their forms.
 func (l Lookup) prefixes() ([]string, error) {
 	s, err := l.Field.Spec()
 	if err != nil {
@@ -96,18 +100,19 @@ func (l Lookup) prefixes() ([]string, error) {
 	if len(l.Values) > len(s) {
 		return nil, s.tooManyValues()
 	}
-	all, size := []string{""}, 0
+	all, textBytes := []string{""}, 0
 	for i, forms := range l.Values {
 		var fits bool
-		if all, fits = s.extend(all, i, forms); !fits {
+		all, fits = s.extend(all, i, forms)
+		if !fits {
 			return nil, refuseKey(s.Text(), fmt.Sprintf("needs a %s for the field %q", s[i].Kind, s[i].Name))
 		}
 		if s[i].Kind == Text {
-			size += len(textOf(forms[0]))
+			textBytes += len(textOf(forms[0]))
 		}
 	}
 	switch {
-	case size > declared.MaxKeySize:
+	case textBytes > declared.MaxKeySize:
 		return nil, invalidKey("key", declared.TooLong)
 	case strings.Contains(all[0], "\x00"):
 		return nil, invalidKey("key", declared.HasNUL)

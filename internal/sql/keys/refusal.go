@@ -15,19 +15,24 @@ func Refusal(err error, message string) (field string, ok bool) {
 	return field, ok
 }
 
+// cutRefusal finds a message of the triggers in an error. It returns the field that follows the message, and the text after
+// that field. The field of a sorted key stands in angle brackets.
 func cutRefusal(err error, message string) (field, rest string, ok bool) {
 	refused, ok := errors.AsType[*engine.StatementError](err)
 	if !ok {
 		return "", "", false
 	}
 	_, text, ok := strings.Cut(refused.Message, message)
+	if !ok {
+		return "", "", false
+	}
 	if sorted, isSorted := strings.CutPrefix(text, "<"); isSorted {
 		return strings.Cut(sorted, ">")
 	}
 	if end := strings.IndexFunc(text, endsName); end >= 0 {
-		return text[:end], text[end:], ok
+		return text[:end], text[end:], true
 	}
-	return text, "", ok
+	return text, "", true
 }
 
 // HolderMayExpire reports whether the triggers have refused a key whose holder may have expired.

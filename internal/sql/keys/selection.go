@@ -59,7 +59,7 @@ type Range struct{ Prefix, From, Before string }
 // selectBy returns what a label with [LabelPrefix] selects among a definition's records.
 func selectBy(definition string, label Label) (Selection, error) {
 	s := Selection{Field: Field{definition, strings.TrimPrefix(label.Name, LabelPrefix)}}
-	if s.Field.Name == "" {
+	if s.Field.Name == "" { // The label is from InvalidLabel, and its value is the error to return.
 		invalid := &engine.InvalidError{Field: "Labels", Reason: "has a key without a name"}
 		_ = json.Unmarshal([]byte(label.Value), invalid) // The label is invalid in any case.
 		return s, invalid
@@ -73,7 +73,9 @@ func selectBy(definition string, label Label) (Selection, error) {
 	}
 	s.spec, _ = s.Field.Spec()
 	err := json.Unmarshal([]byte(label.Value), &s.prefixes)
-	if err != nil || s.Given < 0 || s.Given > len(s.spec) || len(s.Prefixes) == 0 || len(s.Prefixes) > 1<<maxParts {
+	const maxPrefixes = 1 << maxParts // Each value has at most two forms.
+	isInRange := 0 <= s.Given && s.Given <= len(s.spec) && 0 < len(s.Prefixes) && len(s.Prefixes) <= maxPrefixes
+	if err != nil || !isInRange {
 		return s, &engine.InvalidError{Field: "Labels", Reason: "has a key that Where has not returned"}
 	}
 	for _, prefix := range s.Prefixes {
@@ -107,40 +109,49 @@ func endOf(prefix string) string {
 // IsNarrowed reports whether the selection leaves out any record.
 func (s *Selection) IsNarrowed() bool { return s.Field.Form() == Plain || s.Ranges[0] != Range{} }
 
-// bound narrows the selection by its first field without a value. The least value is included, and the other bound is not.
+// bound narrows the selection to the values from or before a bound, in its first field without a value. name is that of the
+// bound in a query. A nil bound changes nothing.
 func (s *Selection) bound(name string, value any, isLeast bool) error {
 	b, isSet := Freeze(value).(frozen)
 	if !isSet {
 		return nil
 	}
-	if !Orders(s) {
-		return &engine.InvalidError{Field: name, Reason: `needs a key with a field that Where has given no value, as in Where("placed asc")`}
+	if reason := s.refusalOf(b, isLeast); reason != "" {
+		return &engine.InvalidError{Field: name, Reason: reason}
 	}
-	p := s.spec[s.Given]
-	if s.IsUnordered {
-		return &engine.InvalidError{Field: name, Reason: fmt.Sprintf("cannot bound the field %q, whose text need not sort like its value", p.Name)}
-	}
-	if b.kind != p.Kind || len(b.json) > 8*declared.MaxKeySize {
-		return &engine.InvalidError{Field: name, Reason: fmt.Sprintf("is not a valid %s, as the field %q needs", p.Kind, p.Name)}
-	}
-	if !isLeast && b == Freeze(time.Time{}) { // Other filters take it for no bound, which would let a removal reach all records.
-		return &engine.InvalidError{Field: name, Reason: "is the zero time, which selects nothing; for no bound, leave it nil"}
-	}
-	encoded, _ := s.spec.encode(s.Given, b.json)
 	s.isBounded = true
-	isInverted := s.spec.opposesIndex(s.Given)
-	if isInverted {
+	encoded, _ := s.spec.encode(s.Given, b.json)
+	boundsKeysFromBelow := isLeast
+	if s.spec.opposesIndex(s.Given) {
+		// Greater values then have smaller keys. The bound applies to the other end, and lies after all keys with its value.
+		boundsKeysFromBelow = !isLeast
 		encoded = endOf(encoded)
 	}
 	for i := range s.Ranges {
 		r := &s.Ranges[i]
-		if isLeast == isInverted {
-			r.Before = r.Prefix + encoded
-		} else {
+		if boundsKeysFromBelow {
 			r.From = r.Prefix + encoded
+		} else {
+			r.Before = r.Prefix + encoded
 		}
 	}
 	return nil
+}
+
+// refusalOf returns why the selection cannot have a bound, or "".
+func (s *Selection) refusalOf(b frozen, isLeast bool) string {
+	if !Orders(s) {
+		return `needs a key with a field that Where has given no value, as in Where("placed asc")`
+	}
+	switch p := s.spec[s.Given]; {
+	case s.IsUnordered:
+		return fmt.Sprintf("cannot bound the field %q, whose text need not sort like its value", p.Name)
+	case b.kind != p.Kind || len(b.json) > 8*declared.MaxKeySize:
+		return fmt.Sprintf("is not a valid %s, as the field %q needs", p.Kind, p.Name)
+	case !isLeast && b == Freeze(time.Time{}): // Other filters take it for no bound, which would let a removal reach all records.
+		return "is the zero time, which selects nothing; for no bound, leave it nil"
+	}
+	return ""
 }
 
 // frozen is a bound that no longer depends on the caller's memory. It has no kind if the value cannot be a bound.
@@ -163,8 +174,9 @@ func Freeze(bound any) any {
 		v = reflect.ValueOf(t.UTC()) // JSON would drop the seconds of a zone's offset.
 	}
 	text, err := strictjson.Marshal(v.Interface())
-	if err != nil || !isOrdered || kind == Text && (strings.Contains(v.String(), "\x00") || !utf8.ValidString(v.String())) {
-		return frozen{}
+	isUnstorableText := kind == Text && (strings.Contains(v.String(), "\x00") || !utf8.ValidString(v.String()))
+	if err != nil || !isOrdered || isUnstorableText {
+		return frozen{} // The query will refuse it.
 	}
 	return frozen{kind, text}
 }
@@ -201,7 +213,7 @@ func SelectAll[L ~struct{ Name, Value string }](definition string, labels []L, f
 		}
 		selections[i] = &s
 	}
-	ordered := new(Selection)
+	ordered := new(Selection) // Without an ordered key, this one refuses any bound.
 	if at := slices.IndexFunc(selections, Orders); at >= 0 {
 		ordered = selections[at]
 	}

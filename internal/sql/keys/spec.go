@@ -70,7 +70,7 @@ func Parse(text string) (Spec, error) {
 		lowered, name, brackets, kind, direction := match[1], match[2], match[3], match[4], match[5]
 		spec = append(spec, Part{Name: lowered + name, Kind: Kind(kind), IsSlice: brackets != "", IsLower: lowered != "", Direction: Direction(strings.ToLower(direction))})
 	}
-	for i := range spec {
+	for i := range spec { // The normal form omits asc, except in a key of one field: see [Direction].
 		if len(spec) > 1 && spec[i].Direction != Descending {
 			spec[i].Direction = ""
 		}
@@ -83,13 +83,14 @@ func refuseKey(text, reason string) error {
 }
 
 func (s Spec) check() error {
-	slice := slices.IndexFunc(s, func(p Part) bool { return p.IsSlice })
+	isSlice := func(p Part) bool { return p.IsSlice }
+	afterFirstSlice := s[slices.IndexFunc(s, isSlice)+1:]
 	switch {
 	case len(s.Text()) > maxText:
 		return &engine.InvalidError{Field: "key", Reason: fmt.Sprintf("is longer than %d bytes", maxText), TooLarge: true}
 	case len(s) > maxParts:
 		return refuseKey(s.Text(), fmt.Sprintf("has more than %d fields", maxParts))
-	case slices.ContainsFunc(s[slice+1:], func(p Part) bool { return p.IsSlice }):
+	case slices.ContainsFunc(afterFirstSlice, isSlice):
 		return refuseKey(s.Text(), "has more than one slice")
 	case slices.ContainsFunc(s, func(p Part) bool { return p.IsLower && p.Kind != "" && p.Kind != Text }):
 		return refuseKey(s.Text(), "applies lower to a field that is no text")
@@ -196,7 +197,8 @@ func (p Part) action() declared.Action {
 	return declared.AppendNumber
 }
 
-// inAnyCase returns the pattern for a member's name. An ASCII name gets an ASCII pattern, which suits a database of any encoding.
+// inAnyCase returns a pattern that matches a name in any case, such as [iI][dD] for id. An ASCII letter matches only ASCII
+// letters, so that such a pattern suits a database of any encoding.
 func inAnyCase(name string) string {
 	var pattern []rune
 	for _, r := range name {

@@ -65,7 +65,10 @@ func bind(key typeAndText) (*Typed, error) {
 		return nil, err
 	}
 	k.Name = k.spec.String()
-	if f := k.fields[0]; spec.MayBePlain() && len(f.path) == 1 && !k.spec[0].IsSlice && f.isTextOrInteger(k.spec[0].Kind) {
+	first := k.fields[0]
+	isTopLevelScalar := len(first.path) == 1 && !k.spec[0].IsSlice
+	isPlain := spec.MayBePlain() && isTopLevelScalar && first.isTextOrInteger(k.spec[0].Kind)
+	if isPlain {
 		k.Name = spec[0].Name
 	}
 	return k, nil
@@ -79,21 +82,48 @@ func (f typedField) isTextOrInteger(kind Kind) bool {
 // bindField completes the field i and its part. It returns why the type cannot have that field in a key, or "".
 func (k *Typed) bindField(i int) (reason string) {
 	p, f := &k.spec[i], &k.fields[i]
-	if whole := unescape(p.Name); exactMember(k.root, whole) != nil {
+	if whole := unescape(p.Name); exactMember(k.root, whole) != nil { // A top-level name with a dot wins over a path.
 		p.Name = Escape(whole)
 	}
-	t := k.root
-	for _, name := range p.Path() {
+	if reason := f.followPath(k.root, p.Path()); reason != "" {
+		return reason
+	}
+	written := *p
+	p.Kind, p.IsSlice = f.describeValue()
+	f.zero = k.jsonOf(f, reflect.Zero(f.value.Type))
+	isStoredAsScalar := !strings.ContainsAny(f.zero[:1], "{[")
+	switch {
+	case p.Kind == "" || !isStoredAsScalar:
+		return "is not a string, number, bool, time.Time or type with MarshalText, nor a slice of those"
+	case written.Kind != "" && written != *p:
+		return "is of the kind " + p.kindText()
+	case p.Direction == Descending && !f.isOrdered:
+		return "cannot have a direction, because its text need not sort like its value"
+	}
+	return ""
+}
+
+// followPath sets the field's path from the JSON names that lead to it in t. It returns why it cannot, or "".
+func (f *typedField) followPath(t *jsontype.Type, names []string) (reason string) {
+	for _, name := range names {
 		field := exactMember(t, name)
 		if field == nil {
 			return "is not a JSON name in " + t.Deref().String()
 		}
-		f.path, t = append(f.path, field), field.Type
+		f.path = append(f.path, field)
+		t = field.Type
 		f.isOptional = f.isOptional || t.Kind() == reflect.Pointer
 	}
+	return ""
+}
+
+// describeValue sets what follows from the type at the end of the field's path. It returns the kind of the field, or of its
+// elements if it is a slice.
+func (f *typedField) describeValue() (kind Kind, isSlice bool) {
 	last := f.path[len(f.path)-1]
-	kind, _ := kindOf(t.Deref())
-	isSlice := kind == "" && t.Deref().Kind() == reflect.Slice
+	t := last.Type
+	kind, _ = kindOf(t.Deref()) // A []byte is a text.
+	isSlice = kind == "" && t.Deref().Kind() == reflect.Slice
 	if isSlice {
 		t = t.Deref().Item
 		f.isOptional = t.Kind() == reflect.Pointer
@@ -103,20 +133,9 @@ func (k *Typed) bindField(i int) (reason string) {
 	if f.isQuoted() {
 		kind, f.isOrdered = Text, false
 	}
-	given := *p
-	p.Kind, p.IsSlice = kind, isSlice
-	f.zero = k.jsonOf(f, reflect.Zero(f.value.Type))
 	isOmittedAsEmpty := last.OmitEmpty && f.value.Kind() != reflect.Struct && f.value.Kind() != reflect.Array
 	f.omitsZero = !isSlice && t.Kind() != reflect.Pointer && (last.OmitZero || isOmittedAsEmpty)
-	switch {
-	case kind == "" || strings.ContainsAny(f.zero[:1], "{["):
-		return "is not a string, number, bool, time.Time or type with MarshalText, nor a slice of those"
-	case given.Kind != "" && given != *p:
-		return "is of the kind " + p.kindText()
-	case p.Direction == Descending && !f.isOrdered:
-		return "cannot have a direction, because its text need not sort like its value"
-	}
-	return ""
+	return kind, isSlice
 }
 
 func exactMember(t *jsontype.Type, name string) *jsontype.Field {
@@ -137,10 +156,11 @@ const ownJSON = jsontype.Marshaler | jsontype.PointerMarshaler
 // kindOf returns the kind of a type's values, or "". isOrdered is false if their text need not sort as they do.
 func kindOf(t *jsontype.Type) (kind Kind, isOrdered bool) {
 	zero := reflect.Zero(t.Type)
+	isBytes := t.Kind() == reflect.Slice && t.Item.Kind() == reflect.Uint8 && !t.Item.Is(ownJSON)
 	switch {
 	case t.Is(jsontype.Time):
 		return Time, true
-	case t.Is(ownJSON), t.Kind() == reflect.Slice && t.Item.Kind() == reflect.Uint8 && !t.Item.Is(ownJSON):
+	case t.Is(ownJSON), isBytes:
 		return Text, false
 	case t.Type == reflect.TypeFor[json.Number](), zero.CanInt(), zero.CanUint(), zero.CanFloat():
 		return Number, true
@@ -189,39 +209,42 @@ func (k *Typed) formsOfAll(values []any) ([][]string, error) {
 	return all, nil
 }
 
-// formsOf returns nil if the value does not suit the field i.
+// formsOf returns the JSON of each form in which a value may be stored in the field i, beginning with the one that the type
+// writes. Only the zero value can have two: it may be written out, or be missing. The result is nil if the value does not
+// suit the field.
 func (k *Typed) formsOf(i int, value any) []string {
 	f := &k.fields[i]
 	given := indirect(reflect.ValueOf(value))
-	if !given.IsValid() {
+	if isNil := !given.IsValid(); isNil {
 		if !f.isOptional {
 			return nil
 		}
-		return append([]string{null}, k.otherZeros(i, f.zero)...)
+		return k.zeroForms(i, null, f.zero)
 	}
 	v := k.convert(f, given)
 	if !v.IsValid() {
 		return nil
 	}
 	text := k.jsonOf(f, v)
+	isZero := text == f.zero
 	switch {
-	case text == f.zero && (f.omitsZero || text == null):
-		return append([]string{null}, k.otherZeros(i, text)...)
-	case text == f.zero:
-		return append([]string{text}, k.otherZeros(i, null)...)
-	case text == null:
+	case isZero && (f.omitsZero || text == null):
+		return k.zeroForms(i, null, f.zero)
+	case isZero:
+		return k.zeroForms(i, f.zero, null)
+	case text == null: // The type cannot encode it.
 		return nil
 	}
 	return []string{text}
 }
 
-// otherZeros returns the given form of the zero value, if a missing member and the zero value have different keys in the
-// field i. That is so for a type that writes its zero value as a text of its own.
-func (k *Typed) otherZeros(i int, form string) []string {
+// zeroForms returns the written form of the zero value in the field i. It adds the other form if that has a different key,
+// as it does for a type that writes its zero value as a text of its own.
+func (k *Typed) zeroForms(i int, written, other string) []string {
 	if k.spec[i].Kind != Text || isEmpty(k.fields[i].zero) {
-		return nil
+		return []string{written}
 	}
-	return []string{form}
+	return []string{written, other}
 }
 
 // indirect follows pointers. The result is invalid for nil.
@@ -246,24 +269,31 @@ func (k *Typed) convert(f *typedField, v reflect.Value) reflect.Value {
 		return reflect.Value{}
 	}
 	converted := v.Convert(to)
-	if number := exactNumber(v); number != nil {
-		if same := exactNumber(converted); same == nil || same.Cmp(number) != 0 {
-			return reflect.Value{}
-		}
-	} else if v.Kind() != to.Kind() {
+	if !isSameValue(v, converted) {
 		return reflect.Value{}
 	}
 	return converted
 }
 
-// parse takes a string for the text of a time or of a type with its own JSON, or for the decimal text of an integer.
+// isSameValue reports whether a conversion has kept a number's exact value, or the kind of anything else.
+func isSameValue(v, converted reflect.Value) bool {
+	before, after := exactNumber(v), exactNumber(converted)
+	if before == nil {
+		return v.Kind() == converted.Kind()
+	}
+	return after != nil && after.Cmp(before) == 0
+}
+
+// parse returns the value of a field that a string stands for, or an invalid value. The string may be the text of a time or of
+// a type with its own JSON, or the decimal text of an integer.
 func (k *Typed) parse(f *typedField, text string) reflect.Value {
 	kind, isOrdered := kindOf(f.value)
-	var candidates []string
+	var candidates []string // the JSON that the string may stand for
 	if kind == Time || !isOrdered {
 		candidates = append(candidates, quote(text))
 	}
-	if _, isInteger := new(big.Int).SetString(text[:min(len(text), maxText)], 10); isInteger && f.isTextOrInteger(kind) {
+	_, isInteger := new(big.Int).SetString(text[:min(len(text), maxText)], 10) // The bound keeps a long text cheap.
+	if isInteger && f.isTextOrInteger(kind) {
 		candidates = append(candidates, text)
 	}
 	for _, candidate := range candidates {

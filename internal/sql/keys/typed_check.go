@@ -40,12 +40,32 @@ func (k *Typed) twinOf(f typedField) string {
 	return ""
 }
 
-// isWritten encodes a record that has only the field i, and looks for it in the JSON. A method that refuses that record
-// shows nothing, and is trusted.
+// isWritten reports whether the type's JSON has the field i under its name, and with its kind. It tries that with a sample
+// record. If the sample shows nothing, as when a JSON method refuses it, the type is trusted.
 func (k *Typed) isWritten(i int) (isWritten bool) {
-	defer func() { isWritten = recover() != nil || isWritten }()
-	record := reflect.New(k.root.Type)
-	v := record.Elem()
+	defer func() {
+		if recover() != nil {
+			isWritten = true
+		}
+	}()
+	record, value := k.sampleRecord(i)
+	text, err := strictjson.Marshal(record)
+	isLeftOut := value.IsZero() && k.fields[i].mayBeOmitted()
+	if err != nil || isLeftOut || k.jsonOf(&k.fields[i], value) == null {
+		return true
+	}
+	found := k.spec[i].valuesIn(text)
+	if len(found) != 1 || found[0] == null {
+		return false
+	}
+	_, hasKind := k.spec.encode(i, found[0])
+	return hasKind || k.isPlain()
+}
+
+// sampleRecord returns a pointer to a record in which only the field i is set, and the value of that field or its element.
+func (k *Typed) sampleRecord(i int) (record any, value reflect.Value) {
+	pointer := reflect.New(k.root.Type)
+	v := pointer.Elem()
 	for _, field := range k.fields[i].path {
 		v = field.Allocate(allocate(v))
 	}
@@ -55,14 +75,7 @@ func (k *Typed) isWritten(i int) (isWritten bool) {
 		v = allocate(v.Index(0))
 	}
 	setSample(v)
-	text, err := strictjson.Marshal(record.Interface())
-	isLeftOut := v.IsZero() && k.fields[i].mayBeOmitted()
-	if err != nil || isLeftOut || k.jsonOf(&k.fields[i], v) == null {
-		return true
-	}
-	values := k.spec[i].valuesIn(text)
-	_, fits := k.spec.extend([]string{""}, i, values)
-	return len(values) == 1 && values[0] != null && (fits || k.isPlain())
+	return pointer.Interface(), v
 }
 
 func (k *Typed) isPlain() bool { return Field{Name: k.Name}.Form() == Plain }

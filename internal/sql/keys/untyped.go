@@ -43,7 +43,8 @@ type Sample []string
 func (s Sample) NameOf(text Spec) (string, error) {
 	spec := slices.Clone(text)
 	for i := range spec {
-		if topLevel := (Part{Name: Escape(unescape(spec[i].Name))}); len(s.valuesOf(topLevel)) > 0 {
+		topLevel := Part{Name: Escape(unescape(spec[i].Name))}
+		if len(s.valuesOf(topLevel)) > 0 { // A top-level name with a dot wins over a path.
 			spec[i].Name = topLevel.Name
 		}
 	}
@@ -80,7 +81,7 @@ func (s Sample) suitsPlainKey(p Part) bool {
 	return len(p.Path()) == 1 && kindOfAll(values) != Time && !slices.ContainsFunc(values, isOther)
 }
 
-// withKind leaves the kind empty unless the records agree on one.
+// withKind returns p with the kind of its values in the records. The kind stays empty unless they agree on one.
 func (s Sample) withKind(p Part) Part {
 	values := s.valuesOf(p)
 	isSlice := !slices.ContainsFunc(values, func(value string) bool { return value[0] != '[' })

@@ -35,15 +35,16 @@ func declarationChecks(ctx context.Context, eng engine.Engine) (rules []Check, _
 }
 
 func keyChecks(ctx context.Context, eng engine.Engine) (rules []Check, _ error) {
-	for form, what := range [keys.Forms]string{keys.Plain: "keys belong to executions", keys.Sorted: "sorted keys belong to executions"} {
-		exists, err := keys.Form(form).Set().Exists(ctx, eng)
+	ruleNames := [keys.Forms]string{keys.Plain: "keys belong to executions", keys.Sorted: "sorted keys belong to executions"}
+	for form := range keys.Forms {
+		exists, err := form.Set().Exists(ctx, eng)
 		if err != nil {
 			return nil, err
 		}
 		if exists {
-			table := keys.Form(form).Table()
+			table := form.Table()
 			sql := `SELECT count(*) AS n FROM ` + table + ` k WHERE (SELECT 1 FROM executions e WHERE e.id=k.execution_id LIMIT 1) IS NULL`
-			rules = append(rules, Check{what, sql, fmt.Sprintf(causeLeftKeys, table), false})
+			rules = append(rules, Check{ruleNames[form], sql, fmt.Sprintf(causeLeftKeys, table), false})
 		}
 	}
 	if len(rules) == 0 {

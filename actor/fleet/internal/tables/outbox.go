@@ -57,8 +57,9 @@ func (t Outbox) List(ctx context.Context, q OutboxQuery) (messages []OutboxMessa
 	if err != nil {
 		return nil, 0, err
 	}
-	messages, next = each(query.RowsOf(results[0]), outboxMessageIn), query.FirstOf(results[1]).Int(0)
-	if len(messages) > q.Limit {
+	messages = each(query.RowsOf(results[0]), outboxMessageIn)
+	next = query.FirstOf(results[1]).Int(0)
+	if len(messages) > q.Limit { // The window has further messages.
 		messages = messages[:q.Limit]
 		next = messages[q.Limit-1].Seq
 	}
@@ -110,7 +111,8 @@ func outboxMessageIn(row query.Row) OutboxMessage {
 	if err := event.UnmarshalJSON([]byte(outboxrow.WithoutSender(row.Text(7)))); err == nil {
 		m.Data = event.Data
 	}
-	if m.Execution == row.Text(2) { // Otherwise the query has looked for the escaped id, which may be another record's.
+	// The query finds the definition by the escaped id. If escaping has changed the id, it may have found another record.
+	if escapedID := row.Text(2); m.Execution == escapedID {
 		m.Definition = row.Text(8)
 	}
 	return m

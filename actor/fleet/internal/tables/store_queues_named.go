@@ -59,14 +59,15 @@ func queuesIn(results []engine.Result) []Queue {
 	return queues
 }
 
-// withReport adds what a loop has reported to its queue.
+// withReport adds a loop's report to its queue. If that queue is not listed, a failure adds it, provided that its table has
+// more rows than were counted. Otherwise the report is outdated, because its rows have been handled since.
 func withReport(queues []Queue, report polling.Report) []Queue {
-	at := slices.IndexFunc(queues, func(q Queue) bool { return q.Queue == report.Queue })
 	hasFailed := !report.Failure.At.IsZero()
+	at := slices.IndexFunc(queues, func(q Queue) bool { return q.Queue == report.Queue })
 	if at < 0 {
-		isUnseen := func(q Queue) bool { return q.Table == report.Table && q.Waiting.More }
-		if !hasFailed || !slices.ContainsFunc(queues, isUnseen) {
-			return queues // Its rows have been handled since the report.
+		hasUncountedRows := slices.ContainsFunc(queues, func(q Queue) bool { return q.Table == report.Table && q.Waiting.More })
+		if !hasFailed || !hasUncountedRows {
+			return queues
 		}
 		at = len(queues)
 		queues = append(queues, Queue{Queue: report.Queue, Waiting: store.Count{N: 1, More: true}})
@@ -76,7 +77,8 @@ func withReport(queues []Queue, report polling.Report) []Queue {
 	if report.Failure.At.After(q.Failure.At) {
 		q.Failure = report.Failure
 	}
-	if hasFailed && (q.Since.IsZero() || q.Waiting.More && report.Failure.Since.Before(q.Since)) {
+	failedRowIsOlder := q.Waiting.More && report.Failure.Since.Before(q.Since) // The count may have missed it.
+	if hasFailed && (q.Since.IsZero() || failedRowIsOlder) {
 		q.Since = report.Failure.Since
 	}
 	return queues

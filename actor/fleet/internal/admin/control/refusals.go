@@ -81,17 +81,22 @@ func (o Operator) RefusalsOfReplay(ctx context.Context, seqs []int64) (Refusals,
 
 // refuseStrays adds to refused the parked strays whose ids still have no execution that would handle them.
 func (o Operator) refuseStrays(ctx context.Context, parked []store.InboxEntry, refused Refusals) {
-	strays := slices.DeleteFunc(slices.Clone(parked), func(e store.InboxEntry) bool {
+	var strays []store.InboxEntry
+	for _, e := range parked {
 		cameBeforeRun := record.ReasonIn(e.Error) == record.NotStarted
-		return refused.has(e) || !lifecycle.IsParkedStray(&e) && !cameBeforeRun
-	})
+		isStray := lifecycle.IsParkedStray(&e) || cameBeforeRun
+		if isStray && !refused.has(e) {
+			strays = append(strays, e)
+		}
+	}
 	for i, load := range o.loadAll(ctx, strays) {
 		e := &strays[i]
 		x, err := load.Await(ctx)
 		hasNoReceiver := errors.Is(err, store.ErrNotFound) || err == nil && x.Status.Finished()
+		// A deployment may since have allowed this kind of event to create an execution.
 		rules := o.Rules(e.DefinitionID)
-		beginsOne := rules != nil && !rules.Workflow && rules.MayCreate(e) // after a deployment
-		if hasNoReceiver && !beginsOne {
+		createsReceiver := rules != nil && !rules.Workflow && rules.MayCreate(e)
+		if hasNoReceiver && !createsReceiver {
 			refused[e.Seq] = refusal(fmt.Sprintf("event %d cannot be retried: %q has no execution to handle it; begin one first, or discard the event", e.Seq, e.ExecutionID))
 		}
 	}

@@ -56,14 +56,12 @@ func (o Operator) CheckRepeatedCancel(ctx context.Context, definition, id string
 	if request == nil {
 		return o.checkCancelledRun(ctx, x)
 	}
-	later, err := events.Find(ctx, func(e *store.InboxEntry) bool { return e.Seq > request.Seq && !record.IsOwn(e) })
-	if later == nil && err == nil {
-		return ErrUnchanged
-	}
-	return err
+	isNotCovered := func(e *store.InboxEntry) bool { return e.Seq > request.Seq && !record.IsOwn(e) }
+	return unchangedUnlessFound(events.Find(ctx, isNotCovered))
 }
 
-// checkCancelledRun is CheckRepeatedCancel for a run that has handled its request, and still compensates. x may be nil.
+// checkCancelledRun returns [ErrUnchanged] if x is a cancelled run that still compensates, and no further run waits at its
+// id. x may be nil.
 func (o Operator) checkCancelledRun(ctx context.Context, x *store.Execution) error {
 	if x == nil || !isLiveRun(x) {
 		return nil
@@ -71,8 +69,13 @@ func (o Operator) checkCancelledRun(ctx context.Context, x *store.Execution) err
 	if h, _, _ := runlog.HeaderOf(x); !h.Cancelled {
 		return nil
 	}
-	next, err := o.EventsOf(x.DefinitionID, x.ID).Find(ctx, func(e *store.InboxEntry) bool { return e.Event.Kind == record.StartKind && lifecycle.IsOpenJob(x, e) })
-	if next == nil && err == nil {
+	startsNextRun := func(e *store.InboxEntry) bool { return e.Event.Kind == record.StartKind && lifecycle.IsOpenJob(x, e) }
+	return unchangedUnlessFound(o.EventsOf(x.DefinitionID, x.ID).Find(ctx, startsNextRun))
+}
+
+// unchangedUnlessFound takes the result of a search for work that the earlier request does not cover.
+func unchangedUnlessFound(uncovered *store.InboxEntry, err error) error {
+	if uncovered == nil && err == nil {
 		return ErrUnchanged
 	}
 	return err

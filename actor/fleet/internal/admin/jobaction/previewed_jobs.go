@@ -57,9 +57,6 @@ func (r PreviewedJobs) Has(v Verb, job joblist.Row) bool {
 	return slices.ContainsFunc(r.at(job.ID), func(e uint64) bool { return e&notBegun != 0 })
 }
 
-// HasID reports whether a job was counted at an id.
-func (r PreviewedJobs) HasID(id string) bool { return len(r.at(id)) > 0 }
-
 // at returns the entries of an id.
 func (r PreviewedJobs) at(id string) PreviewedJobs {
 	const perID = 1 << (timeBits + 1)

@@ -233,8 +233,10 @@ func markCancelling(ctx context.Context, s *store.Store, rows []Row) error {
 	}
 	requests, err := tables.Inbox{Store: s}.CancelsAt(ctx, ids)
 	for i, row := range rows {
-		isIts := func(e store.InboxEntry) bool { return e.ExecutionID == row.ID && lifecycle.IsCancelRequest(&e) }
-		rows[i].facts.IsCancelled = row.facts.IsCancelled || slices.ContainsFunc(requests, isIts)
+		cancelsRow := func(e store.InboxEntry) bool { return e.ExecutionID == row.ID && lifecycle.IsCancelRequest(&e) }
+		if slices.ContainsFunc(requests, cancelsRow) {
+			rows[i].facts.IsCancelled = true
+		}
 	}
 	return err
 }

@@ -30,6 +30,13 @@ func (all DeclaredKeys) Of(definition string) (fields []keys.Field) {
 	return slices.Compact(fields) // An index remains while it becomes unique.
 }
 
+func (all DeclaredKeys) definitions() (names []string) {
+	for _, d := range all {
+		names = append(names, d.Field.Definition)
+	}
+	return slices.Compact(names) // The declarations are sorted.
+}
+
 // Find returns the one field that a text names. If none is declared, it returns the field as it was written.
 func (all DeclaredKeys) Find(text KeyText) (_ keys.Field, isDeclared bool, _ error) {
 	found := keys.Matching(all.Of(text.Definition), text.Key)
@@ -59,8 +66,10 @@ type Key struct {
 func (all DeclaredKeys) In(x *store.Execution) (found []Key) {
 	fields := all.Of(x.DefinitionID)
 	for _, f := range fields {
+		withoutKinds, _ := keys.Parse(f.Text())
+		isUnambiguous := slices.Equal(keys.Matching(fields, withoutKinds), []keys.Field{f})
 		name := f.Name
-		if short, _ := keys.Parse(f.Text()); slices.Equal(keys.Matching(fields, short), []keys.Field{f}) {
+		if isUnambiguous {
 			name = f.Text()
 		}
 		for _, values := range valuesIn(f, x.Context.Raw()) {
@@ -92,16 +101,15 @@ func valuesIn(f keys.Field, context string) [][]string {
 // NamedBy returns the filters that a search names, as DEFINITION:KEY, DEFINITION:KEY=VALUES or KEY=VALUES.
 func (all DeclaredKeys) NamedBy(search string) (filters []KeyFilter) {
 	text, err := ParseKeyText(search)
-	if err != nil || text.Definition == "" && text.Values == "" {
+	isBareWord := text.Definition == "" && text.Values == ""
+	if err != nil || isBareWord {
 		return nil
 	}
 	definitions := []string{text.Definition}
 	if text.Definition == "" {
-		for _, d := range all {
-			definitions = append(definitions, d.Field.Definition)
-		}
+		definitions = all.definitions()
 	}
-	for _, definition := range slices.Compact(definitions) {
+	for _, definition := range definitions {
 		for _, f := range keys.Matching(all.Of(definition), text.Key) {
 			filters = append(filters, KeyFilter{f, text.Values})
 		}

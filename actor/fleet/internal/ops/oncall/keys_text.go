@@ -60,6 +60,7 @@ func FilterBy(f keys.Field, values ...string) KeyFilter {
 // a value that was forgotten.
 var firstCell = regexp.MustCompile(`^\s*(?:"((?:[^"]|"")*)"|([^",\s][^",]*?))\s*(,|$)`)
 
+// texts splits Values into the values of the key's first fields.
 func (f KeyFilter) texts() (texts []string, _ error) {
 	spec, err := f.Field.Spec()
 	switch {
@@ -103,6 +104,6 @@ func (f KeyFilter) Query() (store.ListQuery, error) {
 		return store.ListQuery{}, err
 	}
 	q := store.ListQuery{DefinitionID: f.Field.Definition, Labels: []store.Label{label}}
-	_, err = keys.SelectAll(q.DefinitionID, q.Labels, nil /* from */, nil /* before */)
+	_, err = keys.SelectAll(q.DefinitionID, q.Labels, nil /* from */, nil /* before */) // This only validates the query.
 	return q, err
 }

@@ -25,13 +25,19 @@ type StepRow struct {
 	Texts []StepRow // the most frequent, if it stands for many
 }
 
-// StepRows returns the rows of the first failing steps of a workflow.
+// StepRows returns the rows of the first failing steps of a workflow. A row that stands for several errors lists the most
+// frequent ones.
 func StepRows(ctx context.Context, st *store.Store, s *fleet.Status) (rows []StepRow, err error) {
 	const mostSteps, mostRuns = 5, 1000
-	steps := s.FailingSteps.All()[:min(len(s.FailingSteps.All()), mostSteps)]
+	steps := s.FailingSteps.All()
+	steps = steps[:min(len(steps), mostSteps)]
+	hasSeveralErrors := func(step fleet.FailingStep) bool { return step.Filter != "" }
 	var runs []standing.Run
-	if slices.ContainsFunc(steps, func(step fleet.FailingStep) bool { return step.Filter != "" }) {
+	if slices.ContainsFunc(steps, hasSeveralErrors) {
 		runs, _, err = standing.HeldUp(ctx, st, []string{s.DefinitionID}, mostRuns)
+		if err != nil {
+			return nil, err
+		}
 	}
 	for _, step := range steps {
 		row := StepRow{FailingStep: step}
@@ -40,7 +46,7 @@ func StepRows(ctx context.Context, st *store.Store, s *fleet.Status) (rows []Ste
 		}
 		rows = append(rows, row)
 	}
-	return rows, err
+	return rows, nil
 }
 
 // StateOf returns the state by which a filter finds the runs of a failing step.

@@ -40,8 +40,8 @@ func TimesOf(ctx context.Context, f *fleet.Fleet, in *fleet.Inspection) (t Times
 	return t, err
 }
 
-// OwnLabels returns the labels of what was inspected, and those that a job was parked with. ofID are the labels of its id,
-// among which a job has only its own: see [joblist.Row.Labels].
+// OwnLabels returns the labels to show for an inspection. ofID are all labels of its id. A finished job has only those that
+// it has set itself: see [joblist.Row.Labels]. An unfinished job has only those that it was parked with. Anything else has ofID.
 func OwnLabels(ctx context.Context, f *fleet.Fleet, in *fleet.Inspection, ofID map[string]string) (own, parked map[string]string, _ error) {
 	if in.Job == nil {
 		return ofID, nil, nil

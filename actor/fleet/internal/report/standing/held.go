@@ -137,18 +137,21 @@ func Groups(runs []Run) []Group {
 	return groupsBy(runs, func(text string) string { return patterns[text] })
 }
 
-// TextsOf returns a group for each of the most frequent texts among the runs of g.
-func TextsOf(g Group, runs []Run) (texts []Group) {
+// TextsOf divides a group whose errors differ in their variables. It returns a group for each of the most frequent errors
+// among those of the runs that belong to g.
+func TextsOf(g Group, runs []Run) []Group {
+	var members []Run
 	counts := make(map[string]int)
-	runs = slices.DeleteFunc(slices.Clone(runs), func(r Run) bool {
-		isAtStep := r.DefinitionID == g.DefinitionID && r.Step == g.Step && (r.State == record.StepHung) == g.Hung
-		return !isAtStep || !errortext.Matches(g.Filter, r.Error)
-	})
 	for _, r := range runs {
-		counts[r.Error]++
+		isAtStep := r.DefinitionID == g.DefinitionID && r.Step == g.Step && (r.State == record.StepHung) == g.Hung
+		if isAtStep && errortext.Matches(g.Filter, r.Error) {
+			members = append(members, r)
+			counts[r.Error]++
+		}
 	}
 	frequent := errortext.Frequent(counts)
-	return slices.DeleteFunc(groupsBy(runs, errortext.Literal), func(g Group) bool { return !slices.Contains(frequent, g.Error) })
+	isRare := func(text Group) bool { return !slices.Contains(frequent, text.Error) }
+	return slices.DeleteFunc(groupsBy(members, errortext.Literal), isRare)
 }
 
 func groupsBy(runs []Run, patternOf func(text string) string) (groups []Group) {

@@ -59,6 +59,11 @@ func showsKey(f keys.Field, context, shown string) bool {
 	if err != nil {
 		return false
 	}
+	if f.Form() == keys.Plain { // It prefers the member with exactly its name, whereas a sorted key ignores case.
+		storedKey, _ := f.In(context)
+		shownKey, _ := f.In(object.Raw())
+		return slices.Equal(shownKey, storedKey)
+	}
 	spec, _ := f.Spec() // A field without one has no keys.
 	isHidden := func(p keys.Part) bool {
 		return p.In(object.Raw()) == "null" || !slices.Equal(p.TextsIn(object.Raw()), p.TextsIn(context))

@@ -67,6 +67,31 @@ func TestKeysAreHiddenWithTheData(t *testing.T) {
 	}, monitor.WithData(func(*http.Request, string, string) string { return "" }))
 }
 
+func TestAPlainKeyShowsItsOwnFieldAndNotOneInAnotherCase(t *testing.T) {
+	type twins struct {
+		Lower string `json:"code"`
+		Upper string `json:"CODE"`
+	}
+	hideLower := func(_ *http.Request, definition, data string) string {
+		if definition == "secret" {
+			return strings.Replace(data, `"code":"lower-value",`, "", 1)
+		}
+		return data
+	}
+	on(t, func(t *testing.T, f *fleettest.Fleet, v *visitor, _ *atomic.Bool) {
+		for _, definition := range []string{"open", "secret"} {
+			records := actor.RecordsOf[twins](f.Store(), definition)
+			harness.Must(t, records.EnsureIndex(t.Context(), "code"))
+			_, err := records.Save(t.Context(), actor.Record[twins]{ID: definition, Value: twins{"lower-value", "upper-value"}}).Await(t.Context())
+			harness.Must(t, err)
+		}
+		if page := v.get("?id=secret"); strings.Contains(page, "lower-value") {
+			t.Errorf("the page has the hidden key:\n%s", page)
+		}
+		wantRecords(t, v.behindLink(v.get("?id=open"), "lower-value"), "open")
+	}, monitor.WithData(hideLower))
+}
+
 type keyedOrder struct {
 	Customer string    `json:"customer"`
 	Placed   time.Time `json:"placed"`

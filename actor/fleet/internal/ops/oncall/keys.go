@@ -81,12 +81,16 @@ func (all DeclaredKeys) In(x *store.Execution) (found []Key) {
 
 // valuesIn returns the values of each key that a context has in a field.
 func valuesIn(f keys.Field, context string) [][]string {
-	if stored, _ := f.In(context); len(stored) == 0 {
+	stored, _ := f.In(context)
+	if len(stored) == 0 {
 		return nil
+	}
+	if f.Form() == keys.Plain {
+		return [][]string{stored} // The stored key is the value.
 	}
 	spec, _ := f.Spec() // A field without one has no keys.
 	all := [][]string{nil}
-	for _, p := range spec {
+	for _, p := range spec { // Each key so far continues with each value of this field.
 		var longer [][]string
 		for _, values := range all {
 			for _, text := range p.TextsIn(context) {

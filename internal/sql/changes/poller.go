@@ -21,7 +21,7 @@ const (
 	// busyInterval is that time for a definition that has changed within the last busyTime.
 	busyInterval = 25 * time.Millisecond
 	busyTime     = 500 * time.Millisecond
-	// gathering is the pause after each round, in which watchers come back, and commits add up.
+	// gathering is the pause after a round with news, in which watchers come back, and commits add up.
 	gathering = 10 * time.Millisecond
 	// maxReads bounds the reads that share a request.
 	maxReads = 128
@@ -70,6 +70,9 @@ type read struct {
 	page    page
 	done    chan struct{}
 }
+
+// isOver reports whether the watchers get the read's page. Idle ones keep waiting for news.
+func (r *read) isOver() bool { return !r.key.isIdle || r.page.err != nil || r.page.hasNews }
 
 func startPoller(rd reader, log *slog.Logger) *poller {
 	p := &poller{
@@ -161,12 +164,15 @@ func (p *poller) run() {
 	pauses, failures := retry.Pauses(), 0
 	for pause := time.Duration(0); retry.Sleep(p.ctx, pause); {
 		due, quiet := p.takeDue(p.awaitOccasion(tick.C, busyTick.C))
-		outage := p.round(due, quiet)
+		hasNews, outage := p.round(due, quiet)
 		switch {
 		case len(due)+len(quiet) == 0:
 			pause = 0
 		case outage == nil:
-			pause, failures = gathering, 0
+			pause, failures = 0, 0
+			if hasNews {
+				pause = gathering
+			}
 			pauses.Reset()
 		default:
 			pause = pauses.NextBackOff()
@@ -228,23 +234,24 @@ func (p *poller) takeDue(why occasion) (due, quiet []*read) {
 }
 
 // round serves the due reads, and those quiet ones that have news. It returns the error of an outage.
-func (p *poller) round(due, quiet []*read) error {
+func (p *poller) round(due, quiet []*read) (hasNews bool, _ error) {
 	changed, outage := p.withNews(enginectx.Poll.Mark(p.ctx), quiet)
 	for reads := range slices.Chunk(slices.Concat(due, changed), maxReads) {
 		// A watcher's first read must see all acknowledged writes. Any snapshot that has its mark will do for the others.
 		isPoll := !slices.ContainsFunc(reads, func(r *read) bool { return r.key.isFirst })
 		p.serve(p.ctx, reads, isPoll)
+		hasNews = hasNews || slices.ContainsFunc(reads, (*read).isOver)
 		outage = cmp.Or(p.finish(reads), outage)
 	}
-	return outage
+	return hasNews, outage
 }
 
-// finish hands the pages to their watchers, except that idle ones keep waiting for news. It returns the error of an outage.
+// finish hands the pages to their watchers. It returns the error of an outage.
 func (p *poller) finish(reads []*read) (outage error) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	for _, r := range reads {
-		if r.key.isIdle && r.page.err == nil && !r.page.hasNews {
+		if !r.isOver() {
 			continue
 		}
 		if r.key.isIdle {

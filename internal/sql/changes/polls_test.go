@@ -114,7 +114,7 @@ func TestChangesThatKeepComingArriveSooner(t *testing.T) {
 		}
 		slices.Sort(delays)
 		t.Logf("the median delay is %v", delays[count/2])
-		if delays[count/2] > 50*time.Millisecond {
+		if delays[count/2] > 45*time.Millisecond {
 			t.Error("that is too long")
 		}
 	})

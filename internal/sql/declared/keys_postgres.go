@@ -21,9 +21,9 @@ type keysFunction struct {
 func (f keysFunction) definer() migration.Definer {
 	return migration.Definer{
 		Name: f.name,
-		// The function's plans are cached, and may be made while the tables are empty. A record that a policy hides must
-		// not pass for deleted.
-		Header:    "() RETURNS trigger SET enable_seqscan=off SET jit=off SET row_security=off",
+		// The function's plans are cached, and may be made while the tables are empty. Left to choose, a session can settle
+		// on planning anew for each row, which multiplies its cost. A record that a policy hides must not pass for deleted.
+		Header:    "() RETURNS trigger SET enable_seqscan=off SET jit=off SET plan_cache_mode=force_generic_plan SET row_security=off",
 		Body:      f.body(),
 		Tables:    []string{f.fields, f.keys, "quorate_keys_changed", "quorate_labels"},
 		Functions: []string{"quorate_json", "quorate_json_type"},

@@ -15,10 +15,13 @@ func Catalog(traits *engine.Traits) []engine.Statement {
 	if d == engine.PostgreSQL {
 		texts = slices.Concat(texts, postgresConditional[:], postgresOptimistic[:], []*Text{guardPostgres, sendKeyedPostgres, sendByKindPostgres, requestPostgres})
 		texts = slices.Concat(texts, claimTextsOf(&postgresConditional).all(), claimTextsOf(&postgresOptimistic).all())
+		texts = append(texts, loseExecutionsPostgres, loseTimersPostgres, loseEventsPostgres, loseProcessedPostgres, markLosersPostgres)
+		texts = append(texts, relistJointPostgres, uncreatePostgres, vacatePostgres, dropVacatedPostgres)
 		stmts = append(stmts, applicationLock)
 	} else {
 		texts = slices.Concat(texts, sqliteOptimistic[:], sqliteConditional[:], []*Text{guardSQLite, sendKeyedSQLite, receiptSQLite, sendByKindSQLite, kindTokensSQLite, requestSQLite})
 		texts = slices.Concat(texts, claimTextsOf(&sqliteOptimistic).all(), claimTextsOf(&sqliteConditional).all())
+		texts = append(texts, checkReadsSQLite, loseReadsSQLite, loseWithSQLite, markLosersSQLite)
 		stmts = append(stmts, engine.Statement{Name: "forget", SQL: clearLost}, listLost, engine.Statement{Name: "check", SQL: rowCheck})
 	}
 	for _, t := range texts {

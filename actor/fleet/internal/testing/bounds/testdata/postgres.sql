@@ -2130,7 +2130,7 @@ DO $do$DECLARE
 	is_new boolean:=to_regprocedure(signature) IS NULL;
 	holder regrole;
 BEGIN
-EXECUTE $$CREATE OR REPLACE FUNCTION quorate_set_keys() RETURNS trigger SET enable_seqscan=off SET jit=off SET row_security=off LANGUAGE plpgsql SECURITY DEFINER SET search_path=pg_catalog,pg_temp AS $$||quote_literal(format(
+EXECUTE $$CREATE OR REPLACE FUNCTION quorate_set_keys() RETURNS trigger SET enable_seqscan=off SET jit=off SET plan_cache_mode=force_generic_plan SET row_security=off LANGUAGE plpgsql SECURITY DEFINER SET search_path=pg_catalog,pg_temp AS $$||quote_literal(format(
 $$DECLARE context json; document text; holder text; writer xid;
 	names text[]; fields text[]; keys text[]; verdicts int[]; uniques bool[]; wanted text[]; stored text[];
 BEGIN
@@ -2201,7 +2201,7 @@ DO $do$DECLARE
 	is_new boolean:=to_regprocedure(signature) IS NULL;
 	holder regrole;
 BEGIN
-EXECUTE $$CREATE OR REPLACE FUNCTION quorate_set_sorted_keys() RETURNS trigger SET enable_seqscan=off SET jit=off SET row_security=off LANGUAGE plpgsql SECURITY DEFINER SET search_path=pg_catalog,pg_temp AS $$||quote_literal(format(
+EXECUTE $$CREATE OR REPLACE FUNCTION quorate_set_sorted_keys() RETURNS trigger SET enable_seqscan=off SET jit=off SET plan_cache_mode=force_generic_plan SET row_security=off LANGUAGE plpgsql SECURITY DEFINER SET search_path=pg_catalog,pg_temp AS $$||quote_literal(format(
 $$DECLARE context json; document text; holder text; writer xid;
 	names text[]; fields text[]; keys text[]; verdicts int[]; uniques bool[]; wanted text[]; stored text[];
 BEGIN

@@ -12032,6 +12032,21 @@ WHERE NOT EXISTS(SELECT 1 FROM timers WHERE execution_id=?1 AND path=?2 AND fire
 ON CONFLICT(id) DO NOTHING;
 
 -- lose
+WITH w(head,id,at) AS (VALUES (?,?,?))
+INSERT INTO quorate_lost(id)
+SELECT w.head
+FROM w
+WHERE CASE
+  WHEN w.at=0 THEN EXISTS(SELECT 1 FROM executions WHERE id=w.id)
+  ELSE NOT EXISTS(
+    SELECT 1
+    FROM executions
+    WHERE executions.id=w.id AND (w.at=executions.version||':'||executions.commit_token OR w.at=executions.version)
+  )
+END
+ON CONFLICT(id) DO NOTHING;
+
+-- lose
 WITH w(id,at) AS (VALUES (?,?))
 INSERT INTO quorate_lost(id)
 SELECT w.id
@@ -12054,6 +12069,21 @@ WHERE EXISTS(SELECT 1 FROM processed_events p WHERE p.execution_id=w.id AND p.ev
 ON CONFLICT(id) DO NOTHING;
 
 -- lose
+WITH w(id,mark) AS (VALUES (?,?))
+INSERT INTO quorate_sent(token)
+SELECT w.mark
+FROM w
+WHERE NOT NOT EXISTS(SELECT 1 FROM quorate_lost l WHERE l.id=w.id);
+
+-- lose
+WITH w(id,other) AS (VALUES (?,?))
+INSERT INTO quorate_lost(id)
+SELECT w.id
+FROM w
+WHERE EXISTS(SELECT 1 FROM quorate_lost l WHERE l.id=w.other)
+ON CONFLICT(id) DO NOTHING;
+
+-- lose
 WITH w(id,path,at) AS (VALUES (?,?,?))
 INSERT INTO quorate_lost(id)
 SELECT w.id
@@ -12068,13 +12098,6 @@ SELECT w.id
 FROM w
 WHERE NOT EXISTS(SELECT 1 FROM quorate_inbox i WHERE i.seq=w.seq AND i.execution_id=w.id AND instr(i.event,w.fingerprint)>0)
 ON CONFLICT(id) DO NOTHING;
-
--- lose (rqlite)
-WITH w(id,mark) AS (VALUES (?,?))
-INSERT INTO quorate_sent(token)
-SELECT w.mark
-FROM w
-WHERE NOT NOT EXISTS(SELECT 1 FROM quorate_lost l WHERE l.id=w.id);
 
 -- lost
 UPDATE quorate_lost SET id=id RETURNING id;

@@ -76,7 +76,8 @@ func (rd reader) withNews(ctx context.Context, reads []*read) ([]*read, error) {
 
 // probeFor returns the text and the arguments of a probe.
 func (sql *statements) probeFor(reads []*read) (string, []engine.Value) {
-	if at := reads[0].at; len(reads) == 1 && sql.probeOne != "" {
+	if len(reads) == 1 && sql.probeOne != "" {
+		at := reads[0].at
 		return sql.probeOne, []engine.Value{engine.Text(at.Definition), engine.Text(at.Mark.Token), engine.Int(at.Mark.Writes), engine.Int(at.Seq)}
 	}
 	positions := make([][]any, len(reads))

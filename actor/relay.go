@@ -91,6 +91,7 @@ type relay struct {
 	holds          holds
 	holdsCheckedAt time.Time
 	retriesRestEnd time.Time
+	probesNewest   bool // see nextProbe
 
 	delivered      []polling.Message // not removed yet
 	deliveredSince time.Time

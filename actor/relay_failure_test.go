@@ -159,6 +159,24 @@ func TestAnOutageCostsFewCallsAndDrainsAtOnce(t *testing.T) {
 	})
 }
 
+func TestAMessageThatFailsOncePassesManyBadOnes(t *testing.T) {
+	withLoopCase(t, func(c *loopCase) {
+		emitAll(c.T, c.invoices, "", 1, ids("bad", 10)...)
+		var r recipient
+		var hasFailed atomic.Bool
+		runRelay(c.T, c.process().Store, "", r.refusing(func(id string) error {
+			if id == "good/1" && !hasFailed.Swap(true) {
+				return errRejected
+			}
+			return rejectBad(id)
+		}))
+		pass(time.Minute)
+		emitAll(c.T, c.invoices, "", 1, "good")
+		pass(3*maxOutagePause + time.Second)
+		r.want(c.T, "good/1")
+	})
+}
+
 func TestAHungDeliveryIsLoggedAndReported(t *testing.T) {
 	withLoopCase(t, func(c *loopCase) {
 		emitAll(c.T, c.invoices, "mail", 1, "a")

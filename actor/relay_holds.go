@@ -1,6 +1,7 @@
 package actor
 
 import (
+	"cmp"
 	"context"
 	"maps"
 	"slices"
@@ -158,11 +159,21 @@ func (r *relay) retry(ctx context.Context, t tenure, m message) error {
 	return nil
 }
 
+// nextProbe returns the one hold to retry in an outage. The newest message gets every other turn, because what looks like
+// an outage may be many bad messages, behind which a good one that has failed once would wait for long.
+func (r *relay) nextProbe(ready []hold) hold {
+	r.probesNewest = !r.probesNewest
+	if r.probesNewest {
+		return slices.MaxFunc(ready, func(a, b hold) int { return cmp.Compare(a.message.Seq, b.message.Seq) })
+	}
+	return ready[0]
+}
+
 // readHeld returns the messages of some holds in their order, as far as they fit into a page. It releases a record
 // whose row has changed.
 func (r *relay) readHeld(ctx context.Context, wanted []hold) (messages []message, _ error) {
 	if r.isInOutage() {
-		wanted = wanted[:1] // The first failure would end the retries.
+		wanted = []hold{r.nextProbe(wanted)} // The first failure would end the retries.
 	}
 	seqs := make([]int64, len(wanted))
 	for i, h := range wanted {

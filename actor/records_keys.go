@@ -85,7 +85,7 @@ func (r *Records[T]) LoadBy(ctx context.Context, key string, values ...any) *Fut
 // and for the text of a time or of a type with its own JSON. A slice needs a value, which matches any of its elements.
 //
 // A text sorts in descending order by reading the index backwards. So all texts without a value must have the direction of
-// the key's last text, and if that descends, so do the ids.
+// the key's last text. If that descends, so do the ids, unless all fields have a value.
 //
 // The calls fail with [store.ErrInvalid] if the query breaks one of these rules, and with [store.ErrSchema] unless
 // [Records.EnsureIndex] or [Records.EnsureUnique] has succeeded for the key, in any process.

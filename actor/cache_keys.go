@@ -10,6 +10,7 @@ import (
 
 	"github.com/tidwall/btree"
 
+	"github.com/quorate/quorate/internal/base/retry"
 	"github.com/quorate/quorate/internal/sql/keys"
 	"github.com/quorate/quorate/store"
 )
@@ -99,13 +100,25 @@ func (c *cache) uniqueKeyOf(ctx context.Context, key string, values []any) (keys
 	if _, isConfirmed := c.declared.Load(k.Field); isConfirmed {
 		return k, nil
 	}
-	_, err = c.set.loadBy(ctx, k, nil).Await(ctx)
-	isDeclared := err == nil || errors.Is(err, store.ErrNotFound) || errors.Is(err, store.ErrInvalidData)
-	if !isDeclared {
-		return k, err
+	// The check outlasts its caller. Callers whose deadlines are shorter than a request would otherwise never get past it.
+	select {
+	case checked := <-c.checks.DoChan(k.Field.Name, func() (any, error) { return nil, c.checkDeclaration(k) }):
+		return k, checked.Err
+	case <-ctx.Done():
+		return k, notApplied("read", retry.Ended(ctx))
 	}
-	c.declared.Store(k.Field, nil)
-	return k, nil
+}
+
+func (c *cache) checkDeclaration(k keys.Key) error {
+	_, err := c.set.loadBy(c.ctx, k, nil).Await(c.ctx)
+	switch {
+	case err == nil, errors.Is(err, store.ErrNotFound), errors.Is(err, store.ErrInvalidData):
+		c.declared.Store(k.Field, nil)
+		return nil
+	case c.ctx.Err() != nil:
+		return errCacheClosed()
+	}
+	return err
 }
 
 func (s *cacheState) loadBy(k keys.Key) (*store.Execution, error) {

@@ -11,6 +11,8 @@ import (
 	"sync/atomic"
 	"time"
 
+	"golang.org/x/sync/singleflight"
+
 	"github.com/quorate/quorate/batcher"
 	"github.com/quorate/quorate/internal/base/bell"
 	"github.com/quorate/quorate/internal/base/retry"
@@ -42,12 +44,13 @@ type cache struct {
 	published atomic.Pointer[publication] // nil while the cache has no whole state
 	writes    atomic.Uint64               // counts the store's writes to its records
 	requests  atomic.Uint64
-	declared  sync.Map // has each keys.Field that is known to be unique
+	declared  sync.Map           // has each keys.Field that is known to be unique
+	checks    singleflight.Group // ask whether a field is unique
 
 	mu        sync.Mutex
 	next      *cacheRound       // It has not begun.
 	unseen    map[string]uint64 // for each id, the count of its last write, if the published state may lack that
-	forgotten uint64            // the count up to which unseen was cleared, because it was full
+	forgotten uint64            // the count of the last write whose id unseen lacks
 }
 
 // publication is a state, and what is known of its freshness.
@@ -170,6 +173,13 @@ func (c *cache) wrote(definition, id string) {
 		clear(c.unseen)
 		c.forgotten = count
 	}
+}
+
+// wroteAny is like wrote, for a write whose ids are not known.
+func (c *cache) wroteAny() {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.forgotten = c.writes.Add(1)
 }
 
 // concerns reports whether a write stores one of the cache's records, or gives one to another definition.

@@ -24,6 +24,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/report/auditlog"
 	"github.com/quorate/quorate/actor/fleet/internal/tables"
 	"github.com/quorate/quorate/internal/base/failure"
+	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/internal/base/names"
 	"github.com/quorate/quorate/internal/sql/cleanup"
 	"github.com/quorate/quorate/store"
@@ -128,6 +129,7 @@ func (e *Erasure) Run(ctx context.Context, db cleanup.DB) (cleanup.Removed, erro
 	e.db, e.idsPerTx = e.notingWrites(db.Throttled(timeShare)), minIDsPerTx
 	e.caller, e.left = callerFrom(ctx), make(map[string]bool)
 	err := e.run(ctx)
+	hidden.Of(e.Store).OutdateCaches()
 	if err == nil {
 		err = e.emptyLog(e.contextOfReports(ctx))
 	}

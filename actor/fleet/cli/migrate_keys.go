@@ -51,9 +51,10 @@ type keyPlan struct {
 	check, declare []keys.Request
 }
 
-// planKeys interprets all flags before any key changes.
+// planKeys returns the keys to drop, check and declare. It changes no key, so a bad flag fails before any change.
 func (c *call) planKeys(ctx context.Context, eng engine.Engine) (plan keyPlan, _ error) {
-	s, err := store.New(ctx, eng, store.WithLogger(slog.New(slog.DiscardHandler))) // It would ask for this very command.
+	// The store's warnings are discarded, because they would tell the user to run "quorate migrate".
+	s, err := store.New(ctx, eng, store.WithLogger(slog.New(slog.DiscardHandler)))
 	if err != nil {
 		return plan, err
 	}
@@ -69,6 +70,7 @@ func (c *call) planKeys(ctx context.Context, eng engine.Engine) (plan keyPlan, _
 		}
 		plan.drop = append(plan.drop, field)
 	}
+	// Whatever the flags say, the keys that release 0.14 has declared are checked, since they may have missed some records.
 	for _, d := range declared {
 		if d.IsReady && !d.IsChecked && !slices.Contains(plan.drop, d.Field) {
 			plan.check = append(plan.check, keys.Request{Field: d.Field, IsUnique: d.IsUnique})

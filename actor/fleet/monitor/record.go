@@ -10,7 +10,8 @@ import (
 	"github.com/quorate/quorate/internal/base/hidden"
 )
 
-// readRecord fills in what only a program's own commits leave behind. Jobs and runs emit nothing to the outbox.
+// readRecord sets v.IsRecord, and reads the execution's messages in the outbox into v.Messages. It skips jobs and runs,
+// which are not records and emit no messages.
 func (r *request) readRecord(v *one) error {
 	if v.Job != nil || v.Journal != nil {
 		return nil
@@ -19,7 +20,7 @@ func (r *request) readRecord(v *one) error {
 	if err != nil {
 		return err
 	}
-	v.IsRecord = phase != ""
+	v.IsRecord = phase != "" // Only an unfinished record that no worker handles has a phase here.
 	// The application's locks and privileges on its outbox must not hide the rest of the page.
 	if v.Messages, err = r.readMessages(tables.OutboxQuery{Execution: v.ID, Limit: pageSize}); err != nil {
 		r.Hints = append(r.Hints, hint{Text: "The outbox cannot be read: " + errortext.Brief(err.Error())})

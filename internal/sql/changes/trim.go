@@ -59,9 +59,10 @@ func definitionsWithChanges(ctx context.Context, db query.Store) ([]query.Row, e
 // trimDefinition raises the definition's quorate_watched.trimmed, and deletes the changes below it, a page at a time.
 func trimDefinition(ctx context.Context, db query.Store, definition engine.Value) error {
 	sql := &dialects[db.Engine().Traits().Dialect]
-	// The changes that a dump has brought from another server are of no use to any position, so all of them go.
-	const aboveAll = `9223372036854775807`
-	bound := `(SELECT CASE WHEN ` + sql.isOurs + ` THEN w.trimmed ELSE ` + aboveAll + ` END` + ofDefinition + `true)`
+	const maxInt64 = `9223372036854775807`
+	const fromWatchedRow = ofDefinition + `true`
+	// If the changes came in a dump from another server (not isOurs), no position can use them, so all are deleted.
+	bound := `(SELECT CASE WHEN ` + sql.isOurs + ` THEN w.trimmed ELSE ` + maxInt64 + ` END` + fromWatchedRow + `)`
 	deletePage := engine.Statement{Name: "watch trim", SQL: sql.deleteBelow(bound), Args: []engine.Value{definition, engine.Int(pageRows)}}
 	stmts := append(sql.advanceTrimmed(definition, clock.Now(db.Engine())), deletePage)
 	for {

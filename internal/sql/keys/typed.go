@@ -79,7 +79,8 @@ func (f typedField) isTextOrInteger(kind Kind) bool {
 	return kind == Text || zero.CanInt() || zero.CanUint()
 }
 
-// bindField completes the field i and its part. It returns why the type cannot have that field in a key, or "".
+// bindField finds the key's field i in the Go type. It fills in k.fields[i], and sets the kind of k.spec[i] from the type.
+// It returns why the type cannot have that field in a key, or "".
 func (k *Typed) bindField(i int) (reason string) {
 	p, f := &k.spec[i], &k.fields[i]
 	if whole := unescape(p.Name); exactMember(k.root, whole) != nil { // A top-level name with a dot wins over a path.
@@ -88,14 +89,15 @@ func (k *Typed) bindField(i int) (reason string) {
 	if reason := f.followPath(k.root, p.Path()); reason != "" {
 		return reason
 	}
-	written := *p
-	p.Kind, p.IsSlice = f.describeValue()
+	kind, isSlice := f.describeValue()
+	textNamesOtherKind := p.Kind != "" && (p.Kind != kind || p.IsSlice != isSlice)
+	p.Kind, p.IsSlice = kind, isSlice
 	f.zero = k.jsonOf(f, reflect.Zero(f.value.Type))
 	isStoredAsScalar := !strings.ContainsAny(f.zero[:1], "{[")
 	switch {
 	case p.Kind == "" || !isStoredAsScalar:
 		return "is not a string, number, bool, time.Time or type with MarshalText, nor a slice of those"
-	case written.Kind != "" && written != *p:
+	case textNamesOtherKind:
 		return "is of the kind " + p.kindText()
 	case p.Direction == Descending && !f.isOrdered:
 		return "cannot have a direction, because its text need not sort like its value"

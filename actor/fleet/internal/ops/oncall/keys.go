@@ -79,21 +79,22 @@ func (all DeclaredKeys) In(x *store.Execution) (found []Key) {
 	return found
 }
 
-// valuesIn returns the values of each key that a context has in a field.
-func valuesIn(f keys.Field, context string) [][]string {
-	stored, _ := f.In(context)
+// valuesIn returns the keys that a record's JSON has under the declaration f, each as one text for each of its parts.
+// A slice gives a key for each element, so "customer, tags" may give [ann a] and [ann b].
+func valuesIn(f keys.Field, recordJSON string) [][]string {
+	stored, _ := f.In(recordJSON)
 	if len(stored) == 0 {
 		return nil
 	}
 	if f.Form() == keys.Plain {
 		return [][]string{stored} // The stored key is the value.
 	}
-	spec, _ := f.Spec() // A field without one has no keys.
+	spec, _ := f.Spec() // It cannot fail, since f.In has found keys.
 	all := [][]string{nil}
-	for _, p := range spec { // Each key so far continues with each value of this field.
+	for _, p := range spec { // Each key so far continues with each value of this part.
 		var longer [][]string
 		for _, values := range all {
-			for _, text := range p.TextsIn(context) {
+			for _, text := range p.TextsIn(recordJSON) {
 				longer = append(longer, append(slices.Clip(values), text))
 			}
 		}

@@ -197,7 +197,7 @@ func (rs *recordSet) delete(ctx context.Context, ref recordRef) error {
 	return err
 }
 
-// removeIfUnchanged removes a record if it still has the version and the token on which the expected commit is based.
+// removeIfUnchanged removes a record, or fails with a conflict unless it is stored as its caller has loaded it.
 func (tx *Tx) removeIfUnchanged(expected store.CommitRef) error {
 	v, err := tx.readToChange(expected.ID, false /* creates */)
 	if err != nil {
@@ -206,7 +206,7 @@ func (tx *Tx) removeIfUnchanged(expected store.CommitRef) error {
 	if err := tx.remove(v); err != nil {
 		return err
 	}
-	// The removal is the transaction's only change, and shows the stored version. An error discards it.
+	// The check follows the removal, whose write has the stored version and token. If it fails, the transaction stores nothing.
 	found := tx.changes[0].write.Ref()
 	if found.Base != expected.Base || found.BaseToken != expected.BaseToken {
 		return &store.ConflictError{ID: expected.ID, Expected: expected.Base, Found: found.Base}

@@ -132,8 +132,8 @@ func (h *keyHolders) claimOfKey(w *Write, read *Read) claim {
 	return claimIsRefused
 }
 
-// canOnlyFailByKey reports whether a taken key would be the commit's true outcome. That is not so if an earlier copy of the
-// commit may have won, or if the commit may have a conflict, which is reported before a taken key.
+// canOnlyFailByKey reports whether a commit that needs a taken key may be failed with ErrTaken, without sending it. It must
+// be sent if an earlier copy of it may have been applied, or if it may have a conflict, which is reported before a taken key.
 func (h *keyHolders) canOnlyFailByKey(w *Write) bool {
 	hasReadKeys := isJoint(w) && len(w.joint.AbsentKeys) > 0
 	if w.encoded.Uncertain || hasReadKeys {

@@ -39,7 +39,8 @@ func (p Part) names(declared Part) bool {
 // Sample is the contexts of some records of one definition.
 type Sample []string
 
-// NameOf returns the [Field.Name] that [Bind] gives a key in the type of the records, as far as they show that type.
+// NameOf returns a key's [Field.Name] for a caller without the records' Go type. It takes the kinds of the fields from the
+// sample, where [Bind] takes them from the type, and fails if the sample does not show one.
 func (s Sample) NameOf(text Spec) (string, error) {
 	spec := slices.Clone(text)
 	for i := range spec {

@@ -77,13 +77,19 @@ type element struct {
 // elementSQLite returns the expressions for the member that the next step of r reads in the document data.
 func elementSQLite(data string) element {
 	// The step reads the object into which an earlier step has descended, or else the document's context.
-	object := `coalesce(r.object,` + ifValid(data) + `),CASE WHEN r.object IS NULL THEN '$.context' ELSE '$' END`
+	documentAndPath := `coalesce(r.object,` + ifValid(data) + `),CASE WHEN r.object IS NULL THEN '$.context' ELSE '$' END`
 	// The member is wrapped in an array, so that json_each can yield a single value as it does the elements of a slice.
 	// asArray keeps a number's text, but finds only the first of several members with one name. Strings and integers avoid it.
-	member := ofBestMember(`WHEN typeof(m.atom) IN ('text','integer') THEN json_array(m.atom) ELSE `+asArray("m"), object, ` GLOB substr(r.steps,4,instr(r.steps,';')-4)`, `m.id`)
+	inArray := `WHEN typeof(m.atom) IN ('text','integer') THEN json_array(m.atom) ELSE ` + asArray("m")
+	const matchesPattern, lastWins = ` GLOB substr(r.steps,4,instr(r.steps,';')-4)`, `m.id`
+	member := ofBestMember(inArray, documentAndPath, matchesPattern, lastWins)
+	// A missing slice has no elements, and any other missing member is null.
+	wrapped := `coalesce(` + member + `,CASE WHEN ` + stepIsSlice + ` THEN '[[]]' ELSE '[null]' END)`
+	// A slice's elements are one level down. A single value is the array's first element, after which asArray adds a null.
+	const path = `CASE WHEN ` + stepIsSlice + ` THEN '$[0]' ELSE '$' END`
+	const isWanted = `(` + stepIsSlice + ` OR e.key=0)`
 	return element{
-		from: `json_each(coalesce(` + member + `,CASE WHEN ` + stepIsSlice + ` THEN '[[]]' ELSE '[null]' END),CASE WHEN ` + stepIsSlice + ` THEN '$[0]' ELSE '$' END) e` +
-			` WHERE (` + stepIsSlice + ` OR e.key=0)`,
+		from:     `json_each(` + wrapped + `,` + path + `) e WHERE ` + isWanted,
 		position: `coalesce(e.key+0,0)`,
 		object:   `CASE e.type WHEN 'object' THEN e.value ELSE '{}' END`,
 		text:     `CASE typeof(e.atom) WHEN 'real' THEN ` + numberText("e") + ` ELSE e.atom||'' END`,
@@ -182,20 +188,25 @@ func encodeNumber(d engine.Dialect) string {
 // encodeTime returns the encoding of a time: its seconds since the year 1 in UTC, and its nanoseconds. z is the time's text,
 // as in 2026-01-31T09:00:00.5+01:00. The SQL subtracts the zone itself, because the engines know fewer offsets than Go.
 func encodeTime(d engine.Dialect) string {
+	// z has 19 characters of date and time, an optional fraction, and 6 of zone. Z is spelled out, so that this always holds.
+	const z = `replace(coalesce(t,'0001-01-01T00:00:00Z'),'Z','+00:00')`
 	const fraction = `substr(z,20,length(z)-25)`
-	const twoDigits = `[0-9][0-9]`
-	isValid := `z GLOB '` + strings.ReplaceAll(`nn-n-nTn:n:n*[-+]n:n`, "n", twoDigits) + `' AND rtrim(` + fraction + `,'0123456789') IN ('','.')`
-	seconds := `strftime('%s',substr(z,1,19))+62135596800`
+	const secondsFromYear1To1970 = `62135596800`
+	pattern := strings.ReplaceAll(`9999-99-99T99:99:99*[-+]99:99`, "9", "[0-9]")
+	isValid := `z GLOB '` + pattern + `' AND rtrim(` + fraction + `,'0123456789') IN ('','.')`
+	seconds := `strftime('%s',substr(z,1,19))+` + secondsFromYear1To1970
 	if d == engine.PostgreSQL {
 		isValid = `z~'^\d{4}-(0[1-9]|1[0-2])-(0[1-9]|[12]\d|3[01])T([01]\d|2[0-4]):[0-5]\d:[0-5]\d\.?\d*[-+]\d\d:\d\d$'`
 		// PostgreSQL has no year 0, and the calendar repeats after 400 years.
 		days := `make_date(substr(z,1,4)::int+400,substr(z,6,2)::int,1)-make_date(401,1,1)+` + integerAt("z", "9", "2") + `-1`
 		seconds = `(` + days + `)*86400+` + integerAt("z", "12", "2") + `*3600+` + integerAt("z", "15", "2") + `*60+` + integerAt("z", "18", "2")
 	}
-	zone := `CAST(substr(z,length(z)-5,1)||'60' AS BIGINT)*(` + integerAt("z", "length(z)-4", "2") + `*60+` + integerAt("z", "length(z)-1", "2") + `)`
+	const signedMinute = `CAST(substr(z,length(z)-5,1)||'60' AS BIGINT)` // +60 or -60 seconds
+	zoneMinutes := integerAt("z", "length(z)-4", "2") + `*60+` + integerAt("z", "length(z)-1", "2")
+	zone := signedMinute + `*(` + zoneMinutes + `)`
 	nanoseconds := integerAt(`ltrim(`+fraction+`,'.')||'000000000'`, "1", "9")
 	return `(SELECT ` + pair(stepSign, `(`+seconds+`-`+zone+`)`, nanoseconds) +
-		` FROM (SELECT replace(coalesce(t,'0001-01-01T00:00:00Z'),'Z','+00:00') AS z` + query.Unmerged(d) + `) z WHERE ` + isValid + `)`
+		` FROM (SELECT ` + z + ` AS z` + query.Unmerged(d) + `) z WHERE ` + isValid + `)`
 }
 
 func integerAt(text, from, length string) string {

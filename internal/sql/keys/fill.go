@@ -150,8 +150,9 @@ func (f *filling) freeOrphan(ctx context.Context, violation error) (wasOrphan bo
 // conclusion returns the statements that put the declaration in force.
 func (f *filling) conclusion() []engine.Statement {
 	list, name := f.Field.Form().Set().List, engine.Text(f.name)
-	// Another process may have stored its check first, and so ended this run early. Its finding about gaps then stays.
-	// But a run that refuses gaps has ended only because there are none.
+	// A row of quorate_keys_checked notes that all records have their keys, and whether any lacks the key's last field: a gap.
+	// If another process has written that row first, this run may have stopped early, so the row is kept.
+	// A run with RefusesGaps would have failed at a gap, so it clears has_gaps.
 	onConflict := `DO NOTHING`
 	if f.RefusesGaps {
 		onConflict = `DO UPDATE SET has_gaps=0`
@@ -159,7 +160,7 @@ func (f *filling) conclusion() []engine.Statement {
 	return []engine.Statement{
 		declaring(`UPDATE `+list+` SET ready=1 WHERE name=?`, name),
 		declaring(`INSERT INTO quorate_keys_checked VALUES(?,?) ON CONFLICT(name) `+onConflict, name, asInt(f.hasGaps)),
-		// A unique key also serves as the field's index.
+		// The field's non-unique declaration is dropped, since a unique key also serves as its index.
 		declaring(`DELETE FROM `+list+` WHERE is_unique=0 AND (definition_id,field) IN (SELECT definition_id,field FROM `+list+` WHERE name=? AND is_unique=1)`, name),
 		forgetChecks,
 	}

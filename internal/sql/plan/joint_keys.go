@@ -39,17 +39,19 @@ type keyTexts struct {
 var textsOfKeys = [keys.Forms][2]keyTexts{newKeyTexts(keys.Plain, ""), newKeyTexts(keys.Sorted, ",1")}
 
 // newKeyTexts returns a form's texts for each dialect. PostgreSQL checks that a key is absent by inserting a placeholder for it.
-// furtherColumns has the values that such a row needs after the key.
+// furtherColumns has the placeholder's values after the key, which for a sorted key is its is_unique.
 func newKeyTexts(form keys.Form, furtherColumns string) [2]keyTexts {
 	table := form.Table()
 	return [...]keyTexts{
 		engine.SQLite: {
+			// If a key has a holder, inserting the null id fails on purpose, and aborts the transaction.
 			checkAbsent: NewText(absentKeyName, absentKeyRows+` INSERT INTO quorate_lost(id) SELECT NULL FROM w`+
 				` WHERE `+keyHolder(form)+` IS NOT NULL`),
 			drop: NewText("release keys", `DELETE FROM `+table+` WHERE execution_id IN ({?})`),
 		},
 		engine.PostgreSQL: {
-			// The cast fails on purpose. The unique index would put the key into the server's log.
+			// If a placeholder cannot be inserted, the cast fails on purpose. Letting the unique index fail instead would put
+			// the key into the server's log.
 			checkAbsent: NewText(absentKeyName, absentKeyRows+`,p AS (INSERT INTO `+table+
 				` SELECT w.id,`+nameOfKey(form)+`,substr(w.value,2)`+furtherColumns+` FROM w ON CONFLICT DO NOTHING RETURNING 1)`+
 				` SELECT ('quorate repeats a transaction, because a key has been taken: '||count(*))::int FROM p HAVING count(*)<(SELECT count(*) FROM w)`),

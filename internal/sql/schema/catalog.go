@@ -73,13 +73,14 @@ func (c catalog) lostTable(d engine.Dialect) string {
 	return ""
 }
 
-// readNames returns those of the objects that are there.
+// readNames returns the names of the database's schema objects, with columns as "table.column". The set also has markers
+// for an object's condition, such as "elsewhere:TABLE".
 func (m *Migrator) readNames(ctx context.Context) (map[string]bool, error) {
-	objects := sqlSchemaObjects + sqlOutdatedSQLite
+	sql := sqlSchemaObjects + sqlOutdatedSQLite
 	if m.dialect() == engine.PostgreSQL {
-		objects = sqlSchemaObjectsPostgres + sqlMovedFunctions + sqlOutdatedPostgres
+		sql = sqlSchemaObjectsPostgres + sqlMovedFunctions + sqlOutdatedPostgres
 	}
-	results, err := m.Query(ctx, engine.Linearizable, []engine.Statement{{SQL: objects}})
+	results, err := m.Query(ctx, engine.Linearizable, []engine.Statement{{SQL: sql}})
 	if err != nil {
 		return nil, err
 	}

@@ -103,8 +103,9 @@ func (o Operator) CancelJob(ctx context.Context, d Definition, start *store.Inbo
 	return o.commitStep(ctx, s)
 }
 
-// CancelOutdated cancels the jobs of q one by one if all of them are parked, and a newer job has ended at their id. The id
-// stands for that job, which an end of the whole id would replace. It reports whether it has ended them all.
+// CancelOutdated handles an id whose waiting jobs are all parked, and older than the ended job that is stored there.
+// Cancelling the whole id would overwrite that newer job's record, so it cancels the waiting jobs one by one.
+// If hasEndedAll is false without an error, the caller must end the id in the usual way.
 func (o Operator) CancelOutdated(ctx context.Context, q *queued.Execution) (hasEndedAll bool, _ error) {
 	isOutdated := func(e *store.InboxEntry) bool {
 		return lifecycle.IsParkedStart(e) && record.HasOvertaken(q.Stored, &e.Event)
@@ -121,7 +122,8 @@ func (o Operator) CancelOutdated(ctx context.Context, q *queued.Execution) (hasE
 			wakes++
 		}
 	})
-	if err != nil || len(starts)+wakes < len(q.Events) {
+	hasOtherWork := len(starts)+wakes < len(q.Events)
+	if err != nil || hasOtherWork {
 		return false, err
 	}
 	d, err := o.DefinitionOf(ctx, q.First.DefinitionID)

@@ -12,9 +12,16 @@ import (
 // plan then does not depend on statistics: see [query.NoSort]. The documentation of package plan explains
 // the other SQL idioms, such as OFFSET 0.
 
-// hideParameters keeps the planner from seeing the values of a statement's parameters. They cannot improve its plan, but
-// would make it look cheaper than the prepared one, so that each list would be planned anew.
-func hideParameters(sql string) string { return strings.ReplaceAll(sql, "?", "(SELECT ?)") }
+// withHiddenParameters returns the statement's SQL, in which the planner cannot see the values of the parameters. Those
+// would make a new plan look cheaper than the prepared one, so that each list would be planned anew.
+//
+// It is only for a statement whose index is fixed by [query.NoSort]. Without a known limit, any other may get a full scan.
+func (l *listBuilder) withHiddenParameters() string {
+	if l.dialect != engine.PostgreSQL {
+		return l.sql.String()
+	}
+	return strings.ReplaceAll(l.sql.String(), "?", "(SELECT ?)")
+}
 
 // labelOrder orders the rows of one label by id. Including the name keeps the planner from using the
 // primary key.

@@ -6233,13 +6233,13 @@ FROM (
     (
       SELECT l.name,l.execution_id
       FROM quorate_labels l CROSS JOIN generate_series(1,(SELECT 1)) no_sort
-      WHERE l.name=ANY(ARRAY[(SELECT ?)]) AND l.value=(SELECT ?)
+      WHERE l.name=ANY(ARRAY[?]) AND l.value=?
       ORDER BY l.name,l.execution_id
     )
   ) l
     CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id COLLATE "C"=l.execution_id OFFSET 0) e
   WHERE true
-  LIMIT (SELECT ?)
+  LIMIT ?
 ) q;
 
 -- count
@@ -6250,13 +6250,13 @@ FROM (
     (
       SELECT l.name,l.execution_id
       FROM quorate_labels l CROSS JOIN generate_series(1,(SELECT 1)) no_sort
-      WHERE l.name=ANY(ARRAY[(SELECT ?)]) AND l.value=(SELECT ?)
+      WHERE l.name=ANY(ARRAY[?]) AND l.value=?
       ORDER BY l.name,l.execution_id
     )
   ) l
     CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id COLLATE "C"=l.execution_id OFFSET 0) e
-  WHERE true AND e.definition_id=(SELECT ?)
-  LIMIT (SELECT ?)
+  WHERE true AND e.definition_id=?
+  LIMIT ?
 ) q;
 
 -- count
@@ -6269,33 +6269,33 @@ FROM (
     WHERE l.name=(
       SELECT f.name
       FROM quorate_sorted_fields f
-      WHERE f.definition_id=(SELECT ?) AND f.field=(SELECT ?) AND f.ready=1
+      WHERE f.definition_id=? AND f.field=? AND f.ready=1
       ORDER BY f.is_unique DESC
       LIMIT 1
     )
-      AND (l.value,l.execution_id)>((SELECT ?),(SELECT ?))
-      AND l.value<(SELECT ?)
+      AND (l.value,l.execution_id)>(?,?)
+      AND l.value<?
     ORDER BY l.value,l.execution_id
   ) l
     CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id COLLATE "C"=l.execution_id OFFSET 0) e
   WHERE true
-    AND e.definition_id=(SELECT ?)
+    AND e.definition_id=?
     AND (
       SELECT 1
       FROM quorate_labels t
       WHERE t.execution_id=l.execution_id
         AND t.name||''='.expires'
         AND CASE
-          WHEN t.value BETWEEN '0' AND (SELECT ?)
+          WHEN t.value BETWEEN '0' AND ?
             THEN (
               SELECT CAST(substring(quorate_json(CAST(u.data AS TEXT),'expires_at') FROM '^[0-9]{1,18}') AS bigint)
               FROM executions u
               WHERE u.id COLLATE "C"=t.execution_id
-            )<=(SELECT ?)
+            )<=?
           ELSE false
         END
     ) IS NULL
-  LIMIT (SELECT ?)
+  LIMIT ?
 ) q;
 
 -- count
@@ -6308,63 +6308,33 @@ FROM (
     WHERE l.name=(
       SELECT f.name
       FROM quorate_sorted_fields f
-      WHERE f.definition_id=(SELECT ?) AND f.field=(SELECT ?) AND f.ready=1
+      WHERE f.definition_id=? AND f.field=? AND f.ready=1
       ORDER BY f.is_unique DESC
       LIMIT 1
     )
-      AND l.value>=(SELECT ?)
-      AND (l.value,l.execution_id)<((SELECT ?),(SELECT ?))
+      AND l.value>=?
+      AND (l.value,l.execution_id)<(?,?)
     ORDER BY l.value DESC,l.execution_id DESC
   ) l
     CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id COLLATE "C"=l.execution_id OFFSET 0) e
   WHERE true
-    AND e.definition_id=(SELECT ?)
+    AND e.definition_id=?
     AND (
       SELECT 1
       FROM quorate_labels t
       WHERE t.execution_id=l.execution_id
         AND t.name||''='.expires'
         AND CASE
-          WHEN t.value BETWEEN '0' AND (SELECT ?)
+          WHEN t.value BETWEEN '0' AND ?
             THEN (
               SELECT CAST(substring(quorate_json(CAST(u.data AS TEXT),'expires_at') FROM '^[0-9]{1,18}') AS bigint)
               FROM executions u
               WHERE u.id COLLATE "C"=t.execution_id
-            )<=(SELECT ?)
+            )<=?
           ELSE false
         END
     ) IS NULL
-  LIMIT (SELECT ?)
-) q;
-
--- count
-WITH RECURSIVE d(x) AS (
-  SELECT (SELECT n.definition_id FROM executions n WHERE true ORDER BY n.definition_id LIMIT 1)
-  UNION ALL
-  SELECT (SELECT n.definition_id FROM executions n WHERE true AND n.definition_id>d.x ORDER BY n.definition_id LIMIT 1)
-  FROM d
-  WHERE d.x IS NOT NULL
-),
-  k(y) AS (
-    VALUES ('PENDING'),('PENDING+'),('RUNNING'),('RUNNING+'),('DONE'),('DONE+'),('CANCELLED'),('CANCELLED+'),('SUSPENDED'),
-      ('SUSPENDED+'),('CANCELLING'),('CANCELLING+'),('FAILED'),('FAILED+')
-  )
-SELECT count(*) AS n
-FROM (
-  SELECT e.id AS id
-  FROM d
-    CROSS JOIN k
-    CROSS JOIN LATERAL (
-      SELECT p.id,p.quorate_moved
-      FROM executions p CROSS JOIN generate_series(1,(SELECT 1)) no_sort
-      WHERE p.quorate_list=k.y
-        AND p.definition_id=ANY(ARRAY[d.x])
-        AND p.id COLLATE "C"<(SELECT ?)
-        AND p.id COLLATE "C">=(SELECT ?)
-      ORDER BY p.definition_id,p.id COLLATE "C"
-      LIMIT (SELECT ?)
-    ) e
-  LIMIT (SELECT ?)
+  LIMIT ?
 ) q;
 
 -- count
@@ -6389,9 +6359,36 @@ FROM (
       FROM executions p CROSS JOIN generate_series(1,(SELECT 1)) no_sort
       WHERE p.quorate_list=k.y AND p.definition_id=ANY(ARRAY[d.x])
       ORDER BY p.definition_id,p.id COLLATE "C"
-      LIMIT (SELECT ?)
+      LIMIT ?
     ) e
-  LIMIT (SELECT ?)
+  LIMIT ?
+) q;
+
+-- count
+WITH RECURSIVE d(x) AS (
+  SELECT (SELECT n.definition_id FROM executions n WHERE true ORDER BY n.definition_id LIMIT 1)
+  UNION ALL
+  SELECT (SELECT n.definition_id FROM executions n WHERE true AND n.definition_id>d.x ORDER BY n.definition_id LIMIT 1)
+  FROM d
+  WHERE d.x IS NOT NULL
+),
+  k(y) AS (
+    VALUES ('PENDING'),('PENDING+'),('RUNNING'),('RUNNING+'),('DONE'),('DONE+'),('CANCELLED'),('CANCELLED+'),('SUSPENDED'),
+      ('SUSPENDED+'),('CANCELLING'),('CANCELLING+'),('FAILED'),('FAILED+')
+  )
+SELECT count(*) AS n
+FROM (
+  SELECT e.id AS id
+  FROM d
+    CROSS JOIN k
+    CROSS JOIN LATERAL (
+      SELECT p.id,p.quorate_moved
+      FROM executions p CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+      WHERE p.quorate_list=k.y AND p.definition_id=ANY(ARRAY[d.x]) AND p.id COLLATE "C"<? AND p.id COLLATE "C">=?
+      ORDER BY p.definition_id,p.id COLLATE "C"
+      LIMIT ?
+    ) e
+  LIMIT ?
 ) q;
 
 -- count
@@ -6413,10 +6410,7 @@ FROM (
       FROM (
         SELECT p.id,p.quorate_moved
         FROM executions p CROSS JOIN generate_series(1,(SELECT 1)) no_sort
-        WHERE p.quorate_list=k.y
-          AND p.definition_id=ANY(ARRAY[d.x])
-          AND p.id COLLATE "C"<(SELECT ?)
-          AND p.id COLLATE "C">=(SELECT ?)
+        WHERE p.quorate_list=k.y AND p.definition_id=ANY(ARRAY[d.x]) AND p.id COLLATE "C"<? AND p.id COLLATE "C">=?
         ORDER BY p.definition_id,p.id COLLATE "C"
         LIMIT 5000
       ) c
@@ -6428,10 +6422,10 @@ FROM (
         WHERE p.quorate_list=k.y
           AND p.definition_id=ANY(ARRAY[d.x])
           AND prefix.few
-          AND p.quorate_moved>(SELECT ?)
-          AND p.quorate_moved<(SELECT ?)
-          AND p.id COLLATE "C"<(SELECT ?)
-          AND p.id COLLATE "C">=(SELECT ?)
+          AND p.quorate_moved>?
+          AND p.quorate_moved<?
+          AND p.id COLLATE "C"<?
+          AND p.id COLLATE "C">=?
         ORDER BY p.definition_id,p.id COLLATE "C"
         LIMIT 5000
       )
@@ -6441,15 +6435,15 @@ FROM (
         WHERE p.quorate_list=k.y
           AND p.definition_id=d.x
           AND NOT prefix.few
-          AND p.quorate_moved>(SELECT ?)
-          AND p.quorate_moved<(SELECT ?)
-          AND p.id COLLATE "C"<(SELECT ?)
-          AND p.id COLLATE "C">=(SELECT ?)
+          AND p.quorate_moved>?
+          AND p.quorate_moved<?
+          AND p.id COLLATE "C"<?
+          AND p.id COLLATE "C">=?
         ORDER BY p.quorate_moved,p.id COLLATE "C"
-        LIMIT (SELECT ?)
+        LIMIT ?
       )
     ) e
-  LIMIT (SELECT ?)
+  LIMIT ?
 ) q;
 
 -- count
@@ -6471,17 +6465,17 @@ FROM (
       FROM executions p CROSS JOIN generate_series(1,(SELECT 1)) no_sort
       WHERE p.quorate_list=k.y
         AND p.definition_id=d.x
-        AND p.quorate_moved>(SELECT ?)
-        AND p.quorate_moved<(SELECT ?)
-        AND (p.quorate_moved<(SELECT ?) OR p.commit_token<(SELECT ?))
+        AND p.quorate_moved>?
+        AND p.quorate_moved<?
+        AND (p.quorate_moved<? OR p.commit_token<?)
       ORDER BY p.quorate_moved,p.id COLLATE "C"
-      LIMIT (SELECT ?)
+      LIMIT ?
     ) e
-  LIMIT (SELECT ?)
+  LIMIT ?
 ) q;
 
 -- count
-WITH d(x) AS (VALUES ((SELECT ?))),
+WITH d(x) AS (VALUES (?)),
   k(y) AS (
     VALUES ('PENDING'),('PENDING+'),('RUNNING'),('RUNNING+'),('DONE'),('DONE+'),('CANCELLED'),('CANCELLED+'),('SUSPENDED'),
       ('SUSPENDED+'),('CANCELLING'),('CANCELLING+'),('FAILED'),('FAILED+'),(''),('+')
@@ -6496,13 +6490,13 @@ FROM (
       FROM executions p CROSS JOIN generate_series(1,(SELECT 1)) no_sort
       WHERE p.quorate_list=k.y AND p.definition_id=ANY(ARRAY[d.x])
       ORDER BY p.definition_id,p.id COLLATE "C"
-      LIMIT (SELECT ?)
+      LIMIT ?
     ) e
-  LIMIT (SELECT ?)
+  LIMIT ?
 ) q;
 
 -- count
-WITH d(x) AS (VALUES ((SELECT ?))),k(y) AS (VALUES ('CANCELLED'),('CANCELLED+'))
+WITH d(x) AS (VALUES (?)),k(y) AS (VALUES ('CANCELLED'),('CANCELLED+'))
 SELECT count(*) AS n
 FROM (
   SELECT e.id AS id
@@ -6513,13 +6507,13 @@ FROM (
       FROM executions p CROSS JOIN generate_series(1,(SELECT 1)) no_sort
       WHERE p.quorate_list=k.y AND p.definition_id=ANY(ARRAY[d.x])
       ORDER BY p.definition_id,p.id COLLATE "C"
-      LIMIT (SELECT ?)
+      LIMIT ?
     ) e
-  LIMIT (SELECT ?)
+  LIMIT ?
 ) q;
 
 -- count
-WITH d(x) AS (VALUES ((SELECT ?))),k(y) AS (VALUES ('DONE'),('DONE+'))
+WITH d(x) AS (VALUES (?)),k(y) AS (VALUES ('DONE'),('DONE+'))
 SELECT count(*) AS n
 FROM (
   SELECT e.id AS id
@@ -6530,13 +6524,13 @@ FROM (
       FROM executions p CROSS JOIN generate_series(1,(SELECT 1)) no_sort
       WHERE p.quorate_list=k.y AND p.definition_id=ANY(ARRAY[d.x])
       ORDER BY p.definition_id,p.id COLLATE "C"
-      LIMIT (SELECT ?)
+      LIMIT ?
     ) e
-  LIMIT (SELECT ?)
+  LIMIT ?
 ) q;
 
 -- count
-WITH d(x) AS (VALUES ((SELECT ?))),k(y) AS (VALUES ('DONE'),('DONE+'),('CANCELLED'),('CANCELLED+'),('FAILED'),('FAILED+'))
+WITH d(x) AS (VALUES (?)),k(y) AS (VALUES ('DONE'),('DONE+'),('CANCELLED'),('CANCELLED+'),('FAILED'),('FAILED+'))
 SELECT count(*) AS n
 FROM (
   SELECT e.id AS id
@@ -6547,10 +6541,7 @@ FROM (
       FROM (
         SELECT p.id,p.quorate_moved
         FROM executions p CROSS JOIN generate_series(1,(SELECT 1)) no_sort
-        WHERE p.quorate_list=k.y
-          AND p.definition_id=ANY(ARRAY[d.x])
-          AND p.id COLLATE "C"<(SELECT ?)
-          AND p.id COLLATE "C">=(SELECT ?)
+        WHERE p.quorate_list=k.y AND p.definition_id=ANY(ARRAY[d.x]) AND p.id COLLATE "C"<? AND p.id COLLATE "C">=?
         ORDER BY p.definition_id,p.id COLLATE "C"
         LIMIT 5000
       ) c
@@ -6562,10 +6553,10 @@ FROM (
         WHERE p.quorate_list=k.y
           AND p.definition_id=ANY(ARRAY[d.x])
           AND prefix.few
-          AND p.quorate_moved>(SELECT ?)
-          AND p.quorate_moved<(SELECT ?)
-          AND p.id COLLATE "C"<(SELECT ?)
-          AND p.id COLLATE "C">=(SELECT ?)
+          AND p.quorate_moved>?
+          AND p.quorate_moved<?
+          AND p.id COLLATE "C"<?
+          AND p.id COLLATE "C">=?
         ORDER BY p.definition_id,p.id COLLATE "C"
         LIMIT 5000
       )
@@ -6575,19 +6566,19 @@ FROM (
         WHERE p.quorate_list=k.y
           AND p.definition_id=d.x
           AND NOT prefix.few
-          AND p.quorate_moved>(SELECT ?)
-          AND p.quorate_moved<(SELECT ?)
-          AND p.id COLLATE "C"<(SELECT ?)
-          AND p.id COLLATE "C">=(SELECT ?)
+          AND p.quorate_moved>?
+          AND p.quorate_moved<?
+          AND p.id COLLATE "C"<?
+          AND p.id COLLATE "C">=?
         ORDER BY p.quorate_moved,p.id COLLATE "C"
-        LIMIT (SELECT ?)
+        LIMIT ?
       )
     ) e
-  LIMIT (SELECT ?)
+  LIMIT ?
 ) q;
 
 -- count
-WITH d(x) AS (VALUES ((SELECT ?))),k(y) AS (VALUES ('FAILED'),('FAILED+'))
+WITH d(x) AS (VALUES (?)),k(y) AS (VALUES ('FAILED'),('FAILED+'))
 SELECT count(*) AS n
 FROM (
   SELECT e.id AS id
@@ -6598,19 +6589,19 @@ FROM (
       FROM (
         SELECT g.value,g.execution_id
         FROM quorate_labels g CROSS JOIN generate_series(1,(SELECT 1)) no_sort
-        WHERE g.name='.edited:'||d.x AND g.value>=k.y||(SELECT ?) AND g.value<k.y||';'
+        WHERE g.name='.edited:'||d.x AND g.value>=k.y||? AND g.value<k.y||';'
         ORDER BY g.value,g.execution_id
       ) g
         CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id COLLATE "C"=g.execution_id OFFSET 0) p
-      WHERE true AND p.definition_id||''=d.x AND p.quorate_list=k.y AND p.quorate_moved<=(SELECT ?)
+      WHERE true AND p.definition_id||''=d.x AND p.quorate_list=k.y AND p.quorate_moved<=?
       ORDER BY g.value,g.execution_id
-      LIMIT (SELECT ?)
+      LIMIT ?
     ) e
-  LIMIT (SELECT ?)
+  LIMIT ?
 ) q;
 
 -- count
-WITH d(x) AS (VALUES ((SELECT ?))),k(y) AS (VALUES ('FAILED'),('FAILED+'))
+WITH d(x) AS (VALUES (?)),k(y) AS (VALUES ('FAILED'),('FAILED+'))
 SELECT count(*) AS n
 FROM (
   SELECT e.id AS id
@@ -6621,16 +6612,16 @@ FROM (
       FROM executions p CROSS JOIN generate_series(1,(SELECT 1)) no_sort
       WHERE p.quorate_list=k.y
         AND p.definition_id=d.x
-        AND p.quorate_moved>(SELECT ?)
-        AND (p.quorate_moved>=(SELECT ?) OR p.commit_token BETWEEN (SELECT ?) AND (SELECT ?))
+        AND p.quorate_moved>?
+        AND (p.quorate_moved>=? OR p.commit_token BETWEEN ? AND ?)
       ORDER BY p.quorate_moved,p.id COLLATE "C"
-      LIMIT (SELECT ?)
+      LIMIT ?
     ) e
-  LIMIT (SELECT ?)
+  LIMIT ?
 ) q;
 
 -- count
-WITH d(x) AS (VALUES ((SELECT ?))),k(y) AS (VALUES ('FAILED'),('FAILED+'))
+WITH d(x) AS (VALUES (?)),k(y) AS (VALUES ('FAILED'),('FAILED+'))
 SELECT count(*) AS n
 FROM (
   SELECT e.id AS id
@@ -6641,13 +6632,13 @@ FROM (
       FROM executions p CROSS JOIN generate_series(1,(SELECT 1)) no_sort
       WHERE p.quorate_list=k.y AND p.definition_id=ANY(ARRAY[d.x])
       ORDER BY p.definition_id,p.id COLLATE "C"
-      LIMIT (SELECT ?)
+      LIMIT ?
     ) e
-  LIMIT (SELECT ?)
+  LIMIT ?
 ) q;
 
 -- count
-WITH d(x) AS (VALUES ((SELECT ?))),k(y) AS (VALUES ('FAILED'),('FAILED+'))
+WITH d(x) AS (VALUES (?)),k(y) AS (VALUES ('FAILED'),('FAILED+'))
 SELECT count(*) AS n
 FROM (
   SELECT e.id AS id
@@ -6656,15 +6647,15 @@ FROM (
     CROSS JOIN LATERAL (
       SELECT p.id,p.quorate_moved
       FROM executions p CROSS JOIN generate_series(1,(SELECT 1)) no_sort
-      WHERE p.quorate_list=k.y AND p.definition_id=d.x AND p.quorate_moved>(SELECT ?) AND p.quorate_moved<(SELECT ?)
+      WHERE p.quorate_list=k.y AND p.definition_id=d.x AND p.quorate_moved>? AND p.quorate_moved<?
       ORDER BY p.quorate_moved,p.id COLLATE "C"
-      LIMIT (SELECT ?)
+      LIMIT ?
     ) e
-  LIMIT (SELECT ?)
+  LIMIT ?
 ) q;
 
 -- count
-WITH d(x) AS (VALUES ((SELECT ?))),k(y) AS (VALUES ('PENDING'),('PENDING+'))
+WITH d(x) AS (VALUES (?)),k(y) AS (VALUES ('PENDING'),('PENDING+'))
 SELECT count(*) AS n
 FROM (
   SELECT e.id AS id
@@ -6675,13 +6666,13 @@ FROM (
       FROM executions p CROSS JOIN generate_series(1,(SELECT 1)) no_sort
       WHERE p.quorate_list=k.y AND p.definition_id=ANY(ARRAY[d.x])
       ORDER BY p.definition_id,p.id COLLATE "C"
-      LIMIT (SELECT ?)
+      LIMIT ?
     ) e
-  LIMIT (SELECT ?)
+  LIMIT ?
 ) q;
 
 -- count
-WITH d(x) AS (VALUES ((SELECT ?))),k(y) AS (VALUES ('RUNNING'),('RUNNING+'))
+WITH d(x) AS (VALUES (?)),k(y) AS (VALUES ('RUNNING'),('RUNNING+'))
 SELECT count(*) AS n
 FROM (
   SELECT e.id AS id
@@ -6692,13 +6683,13 @@ FROM (
       FROM executions p CROSS JOIN generate_series(1,(SELECT 1)) no_sort
       WHERE p.quorate_list=k.y AND p.definition_id=ANY(ARRAY[d.x])
       ORDER BY p.definition_id,p.id COLLATE "C"
-      LIMIT (SELECT ?)
+      LIMIT ?
     ) e
-  LIMIT (SELECT ?)
+  LIMIT ?
 ) q;
 
 -- count
-WITH d(x) AS (VALUES ((SELECT ?))),k(y) AS (VALUES ('SUSPENDED'),('SUSPENDED+'))
+WITH d(x) AS (VALUES (?)),k(y) AS (VALUES ('SUSPENDED'),('SUSPENDED+'))
 SELECT count(*) AS n
 FROM (
   SELECT e.id AS id
@@ -6709,9 +6700,9 @@ FROM (
       FROM executions p CROSS JOIN generate_series(1,(SELECT 1)) no_sort
       WHERE p.quorate_list=k.y AND p.definition_id=ANY(ARRAY[d.x])
       ORDER BY p.definition_id,p.id COLLATE "C"
-      LIMIT (SELECT ?)
+      LIMIT ?
     ) e
-  LIMIT (SELECT ?)
+  LIMIT ?
 ) q;
 
 -- count calls
@@ -12440,18 +12431,14 @@ FROM (
     (
       SELECT l.name,l.execution_id
       FROM quorate_labels l CROSS JOIN generate_series(1,(SELECT 1)) no_sort
-      WHERE l.name=ANY(ARRAY[(SELECT ?)]) AND l.value=(SELECT ?)
+      WHERE l.name=ANY(ARRAY[?]) AND l.value=?
       ORDER BY l.name DESC,l.execution_id DESC
     )
   ) l
     CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id COLLATE "C"=l.execution_id OFFSET 0) e
-  WHERE true
-    AND e.quorate_list IN (
-      (SELECT ?),(SELECT ?),(SELECT ?),(SELECT ?),(SELECT ?),(SELECT ?),(SELECT ?),(SELECT ?),(SELECT ?),(SELECT ?),(SELECT ?),
-        (SELECT ?),(SELECT ?),(SELECT ?),(SELECT ?),(SELECT ?)
-    )
+  WHERE true AND e.quorate_list IN (?)
   ORDER BY e.quorate_moved DESC,l.execution_id DESC
-  LIMIT (SELECT ?)
+  LIMIT ?
 ) q
   CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
 ORDER BY e.quorate_moved DESC,q.id COLLATE "C" DESC;
@@ -12460,11 +12447,7 @@ ORDER BY e.quorate_moved DESC,q.id COLLATE "C" DESC;
 SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
   e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token
 FROM (
-  SELECT e.id AS id
-  FROM executions e
-  WHERE true AND e.id COLLATE "C"<(SELECT ?) AND e.id COLLATE "C">=(SELECT ?)
-  ORDER BY e.id COLLATE "C"
-  LIMIT (SELECT ?)
+  SELECT e.id AS id FROM executions e WHERE true AND e.id COLLATE "C"<? AND e.id COLLATE "C">=? ORDER BY e.id COLLATE "C" LIMIT ?
 ) q
   CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
 ORDER BY q.id COLLATE "C";
@@ -12472,7 +12455,7 @@ ORDER BY q.id COLLATE "C";
 -- list
 SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
   e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token
-FROM (SELECT e.id AS id FROM executions e WHERE true ORDER BY e.id COLLATE "C" LIMIT (SELECT ?)) q
+FROM (SELECT e.id AS id FROM executions e WHERE true ORDER BY e.id COLLATE "C" LIMIT ?) q
   CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
 ORDER BY q.id COLLATE "C";
 
@@ -12499,10 +12482,7 @@ FROM (
       FROM (
         SELECT p.id,p.quorate_moved
         FROM executions p CROSS JOIN generate_series(1,(SELECT 1)) no_sort
-        WHERE p.quorate_list=k.y
-          AND p.definition_id=ANY(ARRAY[d.x])
-          AND p.id COLLATE "C"<(SELECT ?)
-          AND p.id COLLATE "C">=(SELECT ?)
+        WHERE p.quorate_list=k.y AND p.definition_id=ANY(ARRAY[d.x]) AND p.id COLLATE "C"<? AND p.id COLLATE "C">=?
         ORDER BY p.definition_id DESC,p.id COLLATE "C" DESC
         LIMIT 5000
       ) c
@@ -12511,28 +12491,20 @@ FROM (
       (
         SELECT p.id,p.quorate_moved
         FROM executions p CROSS JOIN generate_series(1,(SELECT 1)) no_sort
-        WHERE p.quorate_list=k.y
-          AND p.definition_id=ANY(ARRAY[d.x])
-          AND prefix.few
-          AND p.id COLLATE "C"<(SELECT ?)
-          AND p.id COLLATE "C">=(SELECT ?)
+        WHERE p.quorate_list=k.y AND p.definition_id=ANY(ARRAY[d.x]) AND prefix.few AND p.id COLLATE "C"<? AND p.id COLLATE "C">=?
         ORDER BY p.definition_id DESC,p.id COLLATE "C" DESC
         LIMIT 5000
       )
       UNION ALL (
         SELECT p.id,p.quorate_moved
         FROM executions p CROSS JOIN generate_series(1,(SELECT 1)) no_sort
-        WHERE p.quorate_list=k.y
-          AND p.definition_id=d.x
-          AND NOT prefix.few
-          AND p.id COLLATE "C"<(SELECT ?)
-          AND p.id COLLATE "C">=(SELECT ?)
+        WHERE p.quorate_list=k.y AND p.definition_id=d.x AND NOT prefix.few AND p.id COLLATE "C"<? AND p.id COLLATE "C">=?
         ORDER BY p.quorate_moved DESC,p.id COLLATE "C" DESC
-        LIMIT (SELECT ?)
+        LIMIT ?
       )
     ) e
   ORDER BY e.quorate_moved DESC,e.id COLLATE "C" DESC
-  LIMIT (SELECT ?)
+  LIMIT ?
 ) q
   CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
 ORDER BY e.quorate_moved DESC,q.id COLLATE "C" DESC;
@@ -12560,13 +12532,13 @@ FROM (
       FROM executions p CROSS JOIN generate_series(1,(SELECT 1)) no_sort
       WHERE p.quorate_list=k.y
         AND p.definition_id=d.x
-        AND p.quorate_moved>(SELECT ?)
-        AND (p.quorate_moved>=(SELECT ?) OR p.commit_token BETWEEN (SELECT ?) AND (SELECT ?))
+        AND p.quorate_moved>?
+        AND (p.quorate_moved>=? OR p.commit_token BETWEEN ? AND ?)
       ORDER BY p.quorate_moved,p.id COLLATE "C"
-      LIMIT (SELECT ?)
+      LIMIT ?
     ) e
   ORDER BY e.quorate_moved,e.id COLLATE "C"
-  LIMIT (SELECT ?)
+  LIMIT ?
 ) q
   CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
 ORDER BY e.quorate_moved,q.id COLLATE "C";
@@ -12594,10 +12566,10 @@ FROM (
       FROM executions p CROSS JOIN generate_series(1,(SELECT 1)) no_sort
       WHERE p.quorate_list=k.y AND p.definition_id=d.x
       ORDER BY p.quorate_moved DESC,p.id COLLATE "C" DESC
-      LIMIT (SELECT ?)
+      LIMIT ?
     ) e
   ORDER BY e.quorate_moved DESC,e.id COLLATE "C" DESC
-  LIMIT (SELECT ?)
+  LIMIT ?
 ) q
   CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
 ORDER BY e.quorate_moved DESC,q.id COLLATE "C" DESC;
@@ -12622,10 +12594,10 @@ FROM (
       FROM executions p CROSS JOIN generate_series(1,(SELECT 1)) no_sort
       WHERE p.quorate_list=k.y AND p.definition_id=ANY(ARRAY[d.x])
       ORDER BY p.definition_id,p.id COLLATE "C"
-      LIMIT (SELECT ?)
+      LIMIT ?
     ) e
   ORDER BY e.id COLLATE "C"
-  LIMIT (SELECT ?)
+  LIMIT ?
 ) q
   CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
 ORDER BY q.id COLLATE "C";
@@ -12648,12 +12620,12 @@ FROM (
     CROSS JOIN LATERAL (
       SELECT p.id,p.quorate_moved
       FROM executions p CROSS JOIN generate_series(1,(SELECT 1)) no_sort
-      WHERE p.quorate_list=k.y AND p.definition_id=ANY(ARRAY[d.x]) AND p.id COLLATE "C">(SELECT ?)
+      WHERE p.quorate_list=k.y AND p.definition_id=ANY(ARRAY[d.x]) AND p.id COLLATE "C">?
       ORDER BY p.definition_id,p.id COLLATE "C"
-      LIMIT (SELECT ?)
+      LIMIT ?
     ) e
   ORDER BY e.id COLLATE "C"
-  LIMIT (SELECT ?)
+  LIMIT ?
 ) q
   CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
 ORDER BY q.id COLLATE "C";
@@ -12678,10 +12650,7 @@ FROM (
       FROM (
         SELECT p.id,p.quorate_moved
         FROM executions p CROSS JOIN generate_series(1,(SELECT 1)) no_sort
-        WHERE p.quorate_list=k.y
-          AND p.definition_id=ANY(ARRAY[d.x])
-          AND p.id COLLATE "C"<(SELECT ?)
-          AND p.id COLLATE "C">=(SELECT ?)
+        WHERE p.quorate_list=k.y AND p.definition_id=ANY(ARRAY[d.x]) AND p.id COLLATE "C"<? AND p.id COLLATE "C">=?
         ORDER BY p.definition_id,p.id COLLATE "C"
         LIMIT 5000
       ) c
@@ -12693,10 +12662,10 @@ FROM (
         WHERE p.quorate_list=k.y
           AND p.definition_id=ANY(ARRAY[d.x])
           AND prefix.few
-          AND p.quorate_moved>(SELECT ?)
-          AND p.quorate_moved<(SELECT ?)
-          AND p.id COLLATE "C"<(SELECT ?)
-          AND p.id COLLATE "C">=(SELECT ?)
+          AND p.quorate_moved>?
+          AND p.quorate_moved<?
+          AND p.id COLLATE "C"<?
+          AND p.id COLLATE "C">=?
         ORDER BY p.definition_id,p.id COLLATE "C"
         LIMIT 5000
       )
@@ -12706,16 +12675,16 @@ FROM (
         WHERE p.quorate_list=k.y
           AND p.definition_id=d.x
           AND NOT prefix.few
-          AND p.quorate_moved>(SELECT ?)
-          AND p.quorate_moved<(SELECT ?)
-          AND p.id COLLATE "C"<(SELECT ?)
-          AND p.id COLLATE "C">=(SELECT ?)
+          AND p.quorate_moved>?
+          AND p.quorate_moved<?
+          AND p.id COLLATE "C"<?
+          AND p.id COLLATE "C">=?
         ORDER BY p.quorate_moved,p.id COLLATE "C"
-        LIMIT (SELECT ?)
+        LIMIT ?
       )
     ) e
   ORDER BY e.quorate_moved,e.id COLLATE "C"
-  LIMIT (SELECT ?)
+  LIMIT ?
 ) q
   CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
 ORDER BY e.quorate_moved,q.id COLLATE "C";
@@ -12738,12 +12707,12 @@ FROM (
     CROSS JOIN LATERAL (
       SELECT p.id,p.quorate_moved
       FROM executions p CROSS JOIN generate_series(1,(SELECT 1)) no_sort
-      WHERE p.quorate_list=k.y AND p.definition_id=d.x AND p.quorate_moved>(SELECT ?) AND p.quorate_moved<(SELECT ?)
+      WHERE p.quorate_list=k.y AND p.definition_id=d.x AND p.quorate_moved>? AND p.quorate_moved<?
       ORDER BY p.quorate_moved,p.id COLLATE "C"
-      LIMIT (SELECT ?)
+      LIMIT ?
     ) e
   ORDER BY e.quorate_moved,e.id COLLATE "C"
-  LIMIT (SELECT ?)
+  LIMIT ?
 ) q
   CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
 ORDER BY e.quorate_moved,q.id COLLATE "C";
@@ -12773,13 +12742,13 @@ FROM (
       FROM (
         SELECT g.value,g.execution_id
         FROM quorate_labels g CROSS JOIN generate_series(1,(SELECT 1)) no_sort
-        WHERE g.name='.edited:'||d.x AND g.value>=k.y||(SELECT ?) AND g.value<k.y||';'
+        WHERE g.name='.edited:'||d.x AND g.value>=k.y||? AND g.value<k.y||';'
         ORDER BY g.value,g.execution_id
       ) g
         CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id COLLATE "C"=g.execution_id OFFSET 0) p
-      WHERE true AND p.definition_id||''=d.x AND p.quorate_list=k.y AND p.quorate_moved<=(SELECT ?)
+      WHERE true AND p.definition_id||''=d.x AND p.quorate_list=k.y AND p.quorate_moved<=?
       ORDER BY g.value,g.execution_id
-      LIMIT (SELECT ?)
+      LIMIT ?
     ) e
   ORDER BY (
     SELECT CAST(substr(t.value,length(t.value)-17) AS BIGINT)
@@ -12787,7 +12756,7 @@ FROM (
     WHERE t.execution_id=e.id COLLATE "C" AND t.name||''='.edited:'||e.definition_id
   ),
     e.id COLLATE "C"
-  LIMIT (SELECT ?)
+  LIMIT ?
 ) q
   CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
 ORDER BY (
@@ -12817,10 +12786,10 @@ FROM (
       FROM executions p CROSS JOIN generate_series(1,(SELECT 1)) no_sort
       WHERE p.quorate_list=k.y AND p.definition_id=ANY(ARRAY[d.x])
       ORDER BY p.definition_id,p.id COLLATE "C"
-      LIMIT (SELECT ?)
+      LIMIT ?
     ) e
   ORDER BY e.id COLLATE "C"
-  LIMIT (SELECT ?)
+  LIMIT ?
 ) q
   CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
 ORDER BY q.id COLLATE "C";
@@ -12845,14 +12814,14 @@ FROM (
       FROM executions p CROSS JOIN generate_series(1,(SELECT 1)) no_sort
       WHERE p.quorate_list=k.y
         AND p.definition_id=d.x
-        AND p.quorate_moved>(SELECT ?)
-        AND p.quorate_moved<(SELECT ?)
-        AND (p.quorate_moved<(SELECT ?) OR p.commit_token<(SELECT ?))
+        AND p.quorate_moved>?
+        AND p.quorate_moved<?
+        AND (p.quorate_moved<? OR p.commit_token<?)
       ORDER BY p.quorate_moved,p.id COLLATE "C"
-      LIMIT (SELECT ?)
+      LIMIT ?
     ) e
   ORDER BY e.quorate_moved,e.id COLLATE "C"
-  LIMIT (SELECT ?)
+  LIMIT ?
 ) q
   CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
 ORDER BY e.quorate_moved,q.id COLLATE "C";
@@ -12877,10 +12846,10 @@ FROM (
       FROM executions p CROSS JOIN generate_series(1,(SELECT 1)) no_sort
       WHERE p.quorate_list=k.y AND p.definition_id=ANY(ARRAY[d.x])
       ORDER BY p.definition_id,p.id COLLATE "C"
-      LIMIT (SELECT ?)
+      LIMIT ?
     ) e
   ORDER BY e.id COLLATE "C"
-  LIMIT (SELECT ?)
+  LIMIT ?
 ) q
   CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
 ORDER BY q.id COLLATE "C";
@@ -12905,16 +12874,16 @@ FROM (
       FROM executions p CROSS JOIN generate_series(1,(SELECT 1)) no_sort
       WHERE p.quorate_list=k.y AND p.definition_id=ANY(ARRAY[d.x])
       ORDER BY p.definition_id,p.id COLLATE "C"
-      LIMIT (SELECT ?)
+      LIMIT ?
     ) e
   ORDER BY e.id COLLATE "C"
-  LIMIT (SELECT ?)
+  LIMIT ?
 ) q
   CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
 ORDER BY q.id COLLATE "C";
 
 -- list
-WITH d(x) AS (VALUES ((SELECT ?))),
+WITH d(x) AS (VALUES (?)),
   k(y) AS (
     VALUES ('PENDING'),('PENDING+'),('RUNNING'),('RUNNING+'),('DONE'),('DONE+'),('CANCELLED'),('CANCELLED+'),('SUSPENDED'),
       ('SUSPENDED+'),('CANCELLING'),('CANCELLING+'),('FAILED'),('FAILED+'),(''),('+')
@@ -12930,16 +12899,16 @@ FROM (
       FROM executions p CROSS JOIN generate_series(1,(SELECT 1)) no_sort
       WHERE p.quorate_list=k.y AND p.definition_id=ANY(ARRAY[d.x])
       ORDER BY p.definition_id,p.id COLLATE "C"
-      LIMIT (SELECT ?)
+      LIMIT ?
     ) e
   ORDER BY e.id COLLATE "C"
-  LIMIT (SELECT ?)
+  LIMIT ?
 ) q
   CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
 ORDER BY q.id COLLATE "C";
 
 -- list
-WITH d(x) AS (VALUES ((SELECT ?))),
+WITH d(x) AS (VALUES (?)),
   k(y) AS (
     VALUES ('PENDING'),('PENDING+'),('RUNNING'),('RUNNING+'),('DONE'),('DONE+'),('CANCELLED'),('CANCELLED+'),('SUSPENDED'),
       ('SUSPENDED+'),('CANCELLING'),('CANCELLING+'),('FAILED'),('FAILED+'),(''),('+')
@@ -12955,16 +12924,16 @@ FROM (
       FROM executions p CROSS JOIN generate_series(1,(SELECT 1)) no_sort
       WHERE p.quorate_list=k.y AND p.definition_id=d.x
       ORDER BY p.quorate_moved DESC,p.id COLLATE "C" DESC
-      LIMIT (SELECT ?)
+      LIMIT ?
     ) e
   ORDER BY e.quorate_moved DESC,e.id COLLATE "C" DESC
-  LIMIT (SELECT ?)
+  LIMIT ?
 ) q
   CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
 ORDER BY e.quorate_moved DESC,q.id COLLATE "C" DESC;
 
 -- list
-WITH d(x) AS (VALUES ((SELECT ?))),k(y) AS (VALUES ('DONE'),('DONE+'))
+WITH d(x) AS (VALUES (?)),k(y) AS (VALUES ('DONE'),('DONE+'))
 SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
   e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token
 FROM (
@@ -12976,16 +12945,16 @@ FROM (
       FROM executions p CROSS JOIN generate_series(1,(SELECT 1)) no_sort
       WHERE p.quorate_list=k.y AND p.definition_id=ANY(ARRAY[d.x])
       ORDER BY p.definition_id,p.id COLLATE "C"
-      LIMIT (SELECT ?)
+      LIMIT ?
     ) e
   ORDER BY e.id COLLATE "C"
-  LIMIT (SELECT ?)
+  LIMIT ?
 ) q
   CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
 ORDER BY q.id COLLATE "C";
 
 -- list
-WITH d(x) AS (VALUES ((SELECT ?))),k(y) AS (VALUES ('DONE'),('DONE+'))
+WITH d(x) AS (VALUES (?)),k(y) AS (VALUES ('DONE'),('DONE+'))
 SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
   e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token
 FROM (
@@ -12995,18 +12964,18 @@ FROM (
     CROSS JOIN LATERAL (
       SELECT p.id,p.quorate_moved
       FROM executions p CROSS JOIN generate_series(1,(SELECT 1)) no_sort
-      WHERE p.quorate_list=k.y AND p.definition_id=d.x AND p.quorate_moved>(SELECT ?) AND p.quorate_moved<(SELECT ?)
+      WHERE p.quorate_list=k.y AND p.definition_id=d.x AND p.quorate_moved>? AND p.quorate_moved<?
       ORDER BY p.quorate_moved,p.id COLLATE "C"
-      LIMIT (SELECT ?)
+      LIMIT ?
     ) e
   ORDER BY e.quorate_moved,e.id COLLATE "C"
-  LIMIT (SELECT ?)
+  LIMIT ?
 ) q
   CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
 ORDER BY e.quorate_moved,q.id COLLATE "C";
 
 -- list
-WITH d(x) AS (VALUES ((SELECT ?))),k(y) AS (VALUES ('FAILED'),('FAILED+'))
+WITH d(x) AS (VALUES (?)),k(y) AS (VALUES ('FAILED'),('FAILED+'))
 SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
   e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token
 FROM (
@@ -13018,19 +12987,19 @@ FROM (
       FROM executions p CROSS JOIN generate_series(1,(SELECT 1)) no_sort
       WHERE p.quorate_list=k.y
         AND p.definition_id=d.x
-        AND p.quorate_moved>(SELECT ?)
-        AND (p.quorate_moved>=(SELECT ?) OR p.commit_token BETWEEN (SELECT ?) AND (SELECT ?))
+        AND p.quorate_moved>?
+        AND (p.quorate_moved>=? OR p.commit_token BETWEEN ? AND ?)
       ORDER BY p.quorate_moved DESC,p.id COLLATE "C" DESC
-      LIMIT (SELECT ?)
+      LIMIT ?
     ) e
   ORDER BY e.quorate_moved DESC,e.id COLLATE "C" DESC
-  LIMIT (SELECT ?)
+  LIMIT ?
 ) q
   CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
 ORDER BY e.quorate_moved DESC,q.id COLLATE "C" DESC;
 
 -- list
-WITH d(x) AS (VALUES ((SELECT ?))),k(y) AS (VALUES ('FAILED'),('FAILED+'))
+WITH d(x) AS (VALUES (?)),k(y) AS (VALUES ('FAILED'),('FAILED+'))
 SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
   e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token
 FROM (
@@ -13042,19 +13011,19 @@ FROM (
       FROM executions p CROSS JOIN generate_series(1,(SELECT 1)) no_sort
       WHERE p.quorate_list=k.y
         AND p.definition_id=d.x
-        AND p.quorate_moved>(SELECT ?)
-        AND (p.quorate_moved>=(SELECT ?) OR p.commit_token BETWEEN (SELECT ?) AND (SELECT ?))
+        AND p.quorate_moved>?
+        AND (p.quorate_moved>=? OR p.commit_token BETWEEN ? AND ?)
       ORDER BY p.quorate_moved,p.id COLLATE "C"
-      LIMIT (SELECT ?)
+      LIMIT ?
     ) e
   ORDER BY e.quorate_moved,e.id COLLATE "C"
-  LIMIT (SELECT ?)
+  LIMIT ?
 ) q
   CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
 ORDER BY e.quorate_moved,q.id COLLATE "C";
 
 -- list
-WITH d(x) AS (VALUES ((SELECT ?))),k(y) AS (VALUES ('FAILED'),('FAILED+'))
+WITH d(x) AS (VALUES (?)),k(y) AS (VALUES ('FAILED'),('FAILED+'))
 SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
   e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token,
   (
@@ -13071,13 +13040,13 @@ FROM (
       FROM (
         SELECT g.value,g.execution_id
         FROM quorate_labels g CROSS JOIN generate_series(1,(SELECT 1)) no_sort
-        WHERE g.name='.edited:'||d.x AND (g.value,g.execution_id)>(k.y||(SELECT ?),(SELECT ?)) AND g.value<k.y||';'
+        WHERE g.name='.edited:'||d.x AND (g.value,g.execution_id)>(k.y||?,?) AND g.value<k.y||';'
         ORDER BY g.value,g.execution_id
       ) g
         CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id COLLATE "C"=g.execution_id OFFSET 0) p
-      WHERE true AND p.definition_id||''=d.x AND p.quorate_list=k.y AND p.quorate_moved<=(SELECT ?)
+      WHERE true AND p.definition_id||''=d.x AND p.quorate_list=k.y AND p.quorate_moved<=?
       ORDER BY g.value,g.execution_id
-      LIMIT (SELECT ?)
+      LIMIT ?
     ) e
   ORDER BY (
     SELECT CAST(substr(t.value,length(t.value)-17) AS BIGINT)
@@ -13085,7 +13054,7 @@ FROM (
     WHERE t.execution_id=e.id COLLATE "C" AND t.name||''='.edited:'||e.definition_id
   ),
     e.id COLLATE "C"
-  LIMIT (SELECT ?)
+  LIMIT ?
 ) q
   CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
 ORDER BY (
@@ -13096,7 +13065,7 @@ ORDER BY (
   q.id COLLATE "C";
 
 -- list
-WITH d(x) AS (VALUES ((SELECT ?))),k(y) AS (VALUES ('FAILED'),('FAILED+'))
+WITH d(x) AS (VALUES (?)),k(y) AS (VALUES ('FAILED'),('FAILED+'))
 SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
   e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token,
   (
@@ -13113,13 +13082,13 @@ FROM (
       FROM (
         SELECT g.value,g.execution_id
         FROM quorate_labels g CROSS JOIN generate_series(1,(SELECT 1)) no_sort
-        WHERE g.name='.edited:'||d.x AND g.value>=k.y||(SELECT ?) AND (g.value,g.execution_id)<(k.y||(SELECT ?),(SELECT ?))
+        WHERE g.name='.edited:'||d.x AND g.value>=k.y||? AND (g.value,g.execution_id)<(k.y||?,?)
         ORDER BY g.value DESC,g.execution_id DESC
       ) g
         CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id COLLATE "C"=g.execution_id OFFSET 0) p
-      WHERE true AND p.definition_id||''=d.x AND p.quorate_list=k.y AND p.quorate_moved<=(SELECT ?)
+      WHERE true AND p.definition_id||''=d.x AND p.quorate_list=k.y AND p.quorate_moved<=?
       ORDER BY g.value DESC,g.execution_id DESC
-      LIMIT (SELECT ?)
+      LIMIT ?
     ) e
   ORDER BY (
     SELECT CAST(substr(t.value,length(t.value)-17) AS BIGINT)
@@ -13127,7 +13096,7 @@ FROM (
     WHERE t.execution_id=e.id COLLATE "C" AND t.name||''='.edited:'||e.definition_id
   ) DESC,
     e.id COLLATE "C" DESC
-  LIMIT (SELECT ?)
+  LIMIT ?
 ) q
   CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
 ORDER BY (
@@ -13138,7 +13107,7 @@ ORDER BY (
   q.id COLLATE "C" DESC;
 
 -- list
-WITH d(x) AS (VALUES ((SELECT ?))),k(y) AS (VALUES ('FAILED'),('FAILED+'))
+WITH d(x) AS (VALUES (?)),k(y) AS (VALUES ('FAILED'),('FAILED+'))
 SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
   e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token,
   (
@@ -13155,13 +13124,13 @@ FROM (
       FROM (
         SELECT g.value,g.execution_id
         FROM quorate_labels g CROSS JOIN generate_series(1,(SELECT 1)) no_sort
-        WHERE g.name='.edited:'||d.x AND g.value>=k.y||(SELECT ?) AND g.value<k.y||';'
+        WHERE g.name='.edited:'||d.x AND g.value>=k.y||? AND g.value<k.y||';'
         ORDER BY g.value DESC,g.execution_id DESC
       ) g
         CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id COLLATE "C"=g.execution_id OFFSET 0) p
-      WHERE true AND p.definition_id||''=d.x AND p.quorate_list=k.y AND p.quorate_moved<=(SELECT ?)
+      WHERE true AND p.definition_id||''=d.x AND p.quorate_list=k.y AND p.quorate_moved<=?
       ORDER BY g.value DESC,g.execution_id DESC
-      LIMIT (SELECT ?)
+      LIMIT ?
     ) e
   ORDER BY (
     SELECT CAST(substr(t.value,length(t.value)-17) AS BIGINT)
@@ -13169,7 +13138,7 @@ FROM (
     WHERE t.execution_id=e.id COLLATE "C" AND t.name||''='.edited:'||e.definition_id
   ) DESC,
     e.id COLLATE "C" DESC
-  LIMIT (SELECT ?)
+  LIMIT ?
 ) q
   CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
 ORDER BY (
@@ -13180,7 +13149,7 @@ ORDER BY (
   q.id COLLATE "C" DESC;
 
 -- list
-WITH d(x) AS (VALUES ((SELECT ?))),k(y) AS (VALUES ('FAILED'),('FAILED+'))
+WITH d(x) AS (VALUES (?)),k(y) AS (VALUES ('FAILED'),('FAILED+'))
 SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
   e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token,
   (
@@ -13197,13 +13166,13 @@ FROM (
       FROM (
         SELECT g.value,g.execution_id
         FROM quorate_labels g CROSS JOIN generate_series(1,(SELECT 1)) no_sort
-        WHERE g.name='.edited:'||d.x AND g.value>=k.y||(SELECT ?) AND g.value<k.y||';'
+        WHERE g.name='.edited:'||d.x AND g.value>=k.y||? AND g.value<k.y||';'
         ORDER BY g.value,g.execution_id
       ) g
         CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id COLLATE "C"=g.execution_id OFFSET 0) p
-      WHERE true AND p.definition_id||''=d.x AND p.quorate_list=k.y AND p.quorate_moved<=(SELECT ?)
+      WHERE true AND p.definition_id||''=d.x AND p.quorate_list=k.y AND p.quorate_moved<=?
       ORDER BY g.value,g.execution_id
-      LIMIT (SELECT ?)
+      LIMIT ?
     ) e
   ORDER BY (
     SELECT CAST(substr(t.value,length(t.value)-17) AS BIGINT)
@@ -13211,7 +13180,7 @@ FROM (
     WHERE t.execution_id=e.id COLLATE "C" AND t.name||''='.edited:'||e.definition_id
   ),
     e.id COLLATE "C"
-  LIMIT (SELECT ?)
+  LIMIT ?
 ) q
   CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
 ORDER BY (
@@ -13222,7 +13191,7 @@ ORDER BY (
   q.id COLLATE "C";
 
 -- list
-WITH d(x) AS (VALUES ((SELECT ?))),k(y) AS (VALUES ('RUNNING'),('RUNNING+'))
+WITH d(x) AS (VALUES (?)),k(y) AS (VALUES ('RUNNING'),('RUNNING+'))
 SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
   e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token
 FROM (
@@ -13234,19 +13203,19 @@ FROM (
       FROM executions p CROSS JOIN generate_series(1,(SELECT 1)) no_sort
       WHERE p.quorate_list=k.y
         AND p.definition_id=d.x
-        AND p.quorate_moved>(SELECT ?)
-        AND (p.quorate_moved>=(SELECT ?) OR p.commit_token BETWEEN (SELECT ?) AND (SELECT ?))
+        AND p.quorate_moved>?
+        AND (p.quorate_moved>=? OR p.commit_token BETWEEN ? AND ?)
       ORDER BY p.quorate_moved,p.id COLLATE "C"
-      LIMIT (SELECT ?)
+      LIMIT ?
     ) e
   ORDER BY e.quorate_moved,e.id COLLATE "C"
-  LIMIT (SELECT ?)
+  LIMIT ?
 ) q
   CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
 ORDER BY e.quorate_moved,q.id COLLATE "C";
 
 -- list
-WITH d(x) AS (VALUES ((SELECT ?))),k(y) AS (VALUES ('RUNNING'),('RUNNING+'))
+WITH d(x) AS (VALUES (?)),k(y) AS (VALUES ('RUNNING'),('RUNNING+'))
 SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
   e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token
 FROM (
@@ -13258,16 +13227,16 @@ FROM (
       FROM executions p CROSS JOIN generate_series(1,(SELECT 1)) no_sort
       WHERE p.quorate_list=k.y AND p.definition_id=ANY(ARRAY[d.x])
       ORDER BY p.definition_id,p.id COLLATE "C"
-      LIMIT (SELECT ?)
+      LIMIT ?
     ) e
   ORDER BY e.id COLLATE "C"
-  LIMIT (SELECT ?)
+  LIMIT ?
 ) q
   CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
 ORDER BY q.id COLLATE "C";
 
 -- list
-WITH d(x) AS (VALUES ((SELECT ?))),k(y) AS (VALUES ('RUNNING'),('RUNNING+'))
+WITH d(x) AS (VALUES (?)),k(y) AS (VALUES ('RUNNING'),('RUNNING+'))
 SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
   e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token
 FROM (
@@ -13279,16 +13248,16 @@ FROM (
       FROM executions p CROSS JOIN generate_series(1,(SELECT 1)) no_sort
       WHERE p.quorate_list=k.y AND p.definition_id=d.x
       ORDER BY p.quorate_moved DESC,p.id COLLATE "C" DESC
-      LIMIT (SELECT ?)
+      LIMIT ?
     ) e
   ORDER BY e.quorate_moved DESC,e.id COLLATE "C" DESC
-  LIMIT (SELECT ?)
+  LIMIT ?
 ) q
   CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
 ORDER BY e.quorate_moved DESC,q.id COLLATE "C" DESC;
 
 -- list
-WITH d(x) AS (VALUES ((SELECT ?))),k(y) AS (VALUES ('RUNNING'),('RUNNING+'),('SUSPENDED'),('SUSPENDED+'))
+WITH d(x) AS (VALUES (?)),k(y) AS (VALUES ('RUNNING'),('RUNNING+'),('SUSPENDED'),('SUSPENDED+'))
 SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
   e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token
 FROM (
@@ -13300,16 +13269,16 @@ FROM (
       FROM executions p CROSS JOIN generate_series(1,(SELECT 1)) no_sort
       WHERE p.quorate_list=k.y AND p.definition_id=ANY(ARRAY[d.x])
       ORDER BY p.definition_id,p.id COLLATE "C"
-      LIMIT (SELECT ?)
+      LIMIT ?
     ) e
   ORDER BY e.id COLLATE "C"
-  LIMIT (SELECT ?)
+  LIMIT ?
 ) q
   CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
 ORDER BY q.id COLLATE "C";
 
 -- list
-WITH d(x) AS (VALUES ((SELECT ?))),k(y) AS (VALUES ('RUNNING'),('RUNNING+'),('SUSPENDED'),('SUSPENDED+'))
+WITH d(x) AS (VALUES (?)),k(y) AS (VALUES ('RUNNING'),('RUNNING+'),('SUSPENDED'),('SUSPENDED+'))
 SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
   e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token
 FROM (
@@ -13319,18 +13288,18 @@ FROM (
     CROSS JOIN LATERAL (
       SELECT p.id,p.quorate_moved
       FROM executions p CROSS JOIN generate_series(1,(SELECT 1)) no_sort
-      WHERE p.quorate_list=k.y AND p.definition_id=ANY(ARRAY[d.x]) AND p.id COLLATE "C">(SELECT ?)
+      WHERE p.quorate_list=k.y AND p.definition_id=ANY(ARRAY[d.x]) AND p.id COLLATE "C">?
       ORDER BY p.definition_id,p.id COLLATE "C"
-      LIMIT (SELECT ?)
+      LIMIT ?
     ) e
   ORDER BY e.id COLLATE "C"
-  LIMIT (SELECT ?)
+  LIMIT ?
 ) q
   CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
 ORDER BY q.id COLLATE "C";
 
 -- list
-WITH d(x) AS (VALUES ((SELECT ?))),k(y) AS (VALUES ('SUSPENDED'),('SUSPENDED+'))
+WITH d(x) AS (VALUES (?)),k(y) AS (VALUES ('SUSPENDED'),('SUSPENDED+'))
 SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
   e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token
 FROM (
@@ -13342,16 +13311,16 @@ FROM (
       FROM executions p CROSS JOIN generate_series(1,(SELECT 1)) no_sort
       WHERE p.quorate_list=k.y AND p.definition_id=ANY(ARRAY[d.x])
       ORDER BY p.definition_id,p.id COLLATE "C"
-      LIMIT (SELECT ?)
+      LIMIT ?
     ) e
   ORDER BY e.id COLLATE "C"
-  LIMIT (SELECT ?)
+  LIMIT ?
 ) q
   CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
 ORDER BY q.id COLLATE "C";
 
 -- list
-WITH d(x) AS (VALUES ((SELECT ?))),k(y) AS (VALUES ('SUSPENDED'),('SUSPENDED+'))
+WITH d(x) AS (VALUES (?)),k(y) AS (VALUES ('SUSPENDED'),('SUSPENDED+'))
 SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
   e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token
 FROM (
@@ -13363,16 +13332,16 @@ FROM (
       FROM executions p CROSS JOIN generate_series(1,(SELECT 1)) no_sort
       WHERE p.quorate_list=k.y AND p.definition_id=d.x
       ORDER BY p.quorate_moved DESC,p.id COLLATE "C" DESC
-      LIMIT (SELECT ?)
+      LIMIT ?
     ) e
   ORDER BY e.quorate_moved DESC,e.id COLLATE "C" DESC
-  LIMIT (SELECT ?)
+  LIMIT ?
 ) q
   CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
 ORDER BY e.quorate_moved DESC,q.id COLLATE "C" DESC;
 
 -- list
-WITH d(x) AS (VALUES ((SELECT ?))),k(y) AS (VALUES ('SUSPENDED'),('SUSPENDED+'),('FAILED'),('FAILED+'))
+WITH d(x) AS (VALUES (?)),k(y) AS (VALUES ('SUSPENDED'),('SUSPENDED+'),('FAILED'),('FAILED+'))
 SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
   e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token
 FROM (
@@ -13384,10 +13353,10 @@ FROM (
       FROM executions p CROSS JOIN generate_series(1,(SELECT 1)) no_sort
       WHERE p.quorate_list=k.y AND p.definition_id=ANY(ARRAY[d.x])
       ORDER BY p.definition_id,p.id COLLATE "C"
-      LIMIT (SELECT ?)
+      LIMIT ?
     ) e
   ORDER BY e.id COLLATE "C"
-  LIMIT (SELECT ?)
+  LIMIT ?
 ) q
   CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
 ORDER BY q.id COLLATE "C";

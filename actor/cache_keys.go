@@ -60,13 +60,13 @@ func (xs *cacheIndexes) all(yield func(*cacheIndex) bool) {
 	xs.byField.Range(func(_, x any) bool { return yield(x.(*cacheIndex)) })
 }
 
-// index builds the index of a field if the state lacks it.
+// index returns the index of a field, and builds it first if the state lacks it.
 func (s *cacheState) index(field keys.Field) *cacheIndex {
 	xs := &s.indexes
 	if x, found := xs.byField.Load(field); found {
 		return x.(*cacheIndex)
 	}
-	xs.used.Store(field, nil)
+	xs.used.Store(field, nil) // Later forks then get this index too.
 	xs.building.Lock()
 	defer xs.building.Unlock()
 	if x, found := xs.byField.Load(field); found {
@@ -90,8 +90,8 @@ func (s *cacheState) copyIndexesTo(fork *cacheState) {
 	}
 }
 
-// uniqueKeyOf returns the key that the arguments of LoadBy name. The first lookup by each key asks the database whether the
-// key is declared, because a mistyped key would otherwise just find nothing.
+// uniqueKeyOf returns the key that the arguments of LoadBy name. The first lookup in each field asks the database whether the
+// field is declared unique, because a mistyped name would otherwise just find nothing.
 func (c *cache) uniqueKeyOf(ctx context.Context, key string, values []any) (keys.Key, error) {
 	k, err := c.set.keyOf(key, values)
 	if err != nil {
@@ -100,7 +100,7 @@ func (c *cache) uniqueKeyOf(ctx context.Context, key string, values []any) (keys
 	if _, isConfirmed := c.declared.Load(k.Field); isConfirmed {
 		return k, nil
 	}
-	// The check outlasts its caller. Callers whose deadlines are shorter than a request would otherwise never get past it.
+	// The check continues after ctx ends. Otherwise it would never finish for callers whose deadlines are shorter than a request.
 	select {
 	case checked := <-c.checks.DoChan(k.Field.Name, func() (any, error) { return nil, c.checkDeclaration(k) }):
 		return k, checked.Err

@@ -33,7 +33,8 @@ func newRefresher(c *cache, follower *changes.Follower) *refresher {
 	return &refresher{cache: c, follower: follower, state: newCacheState(c.set, c.config.IDPrefix)}
 }
 
-// refresh reads pages up to a complete one, and publishes the state. After an error, the next call continues from there.
+// refresh applies pages of changes until the state has caught up, and then publishes it. After a failed read, the next
+// call continues where this one has stopped.
 func (r *refresher) refresh() (*cacheState, error) {
 	if time.Since(r.tooLargeAt) < tooLargePause {
 		return nil, r.tooLargeErr
@@ -52,7 +53,8 @@ func (r *refresher) refresh() (*cacheState, error) {
 			r.isShared, r.hasStarted = true, true
 			c.publish(p)
 			return p.state, nil
-		case r.hasStarted && time.Since(began) > c.set.s.st.TimeLimit(): // The caller's context limits the first listing.
+		// The first refresh lists all records. It is limited by the context of openCache instead.
+		case r.hasStarted && time.Since(began) > c.set.s.st.TimeLimit():
 			return nil, unavailable(errors.New("the cache has not caught up within the store's time limit"))
 		}
 	}
@@ -109,7 +111,8 @@ func (r *refresher) startAgain() {
 	r.state, r.isShared = newCacheState(c.set, c.config.IDPrefix), false
 }
 
-// checkSize warns of a state near MaxBytes, and gives up one above it.
+// checkSize logs one warning when the state passes three quarters of MaxBytes. Above MaxBytes, it discards the state and
+// returns an error, which refresh then repeats for tooLargePause.
 func (r *refresher) checkSize() error {
 	set, limit := r.cache.set, r.cache.config.MaxBytes
 	bytes, records := r.state.size(), r.state.records.Len()

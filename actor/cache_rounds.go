@@ -89,10 +89,11 @@ func (rs *recordSet) openCache(ctx context.Context, config CacheConfig) (*cache,
 		set: rs, config: config, done: make(chan struct{}), wake: make(chan struct{}, 1),
 		next: &cacheRound{done: make(chan struct{})}, unseen: make(map[string]uint64),
 	}
-	follower, err := changes.NewFollower(rs.s.st, changes.Subject{Definition: rs.definition, IDPrefixes: []string{config.IDPrefix}}, func() {
+	countRequest := func() {
 		c.requests.Add(1)
 		ws.caches.requests.Add(1)
-	})
+	}
+	follower, err := changes.NewFollower(rs.s.st, changes.Subject{Definition: rs.definition, IDPrefixes: []string{config.IDPrefix}}, countRequest)
 	if err != nil {
 		return nil, err
 	}
@@ -123,7 +124,7 @@ func (c *cache) stateFor(ctx context.Context, id string) (*cacheState, error) {
 	return c.awaitRound(ctx)
 }
 
-// freshState returns the published state, or nil if that may be too old.
+// freshState returns the published state, or nil if it has reached MaxAge or may lack one of the store's own writes to id.
 func (c *cache) freshState(id string) *cacheState {
 	p := c.published.Load()
 	if p == nil || c.config.MaxAge == 0 {
@@ -133,10 +134,10 @@ func (c *cache) freshState(id string) *cacheState {
 	if age >= c.config.MaxAge || !c.hasOwnWrites(p, id) {
 		return nil
 	}
-	// A round at half the age spares a steady reader all waiting.
+	// Refresh in the background after half of MaxAge, so that a steady reader never has to wait.
 	if age > c.config.MaxAge/2 && !p.isRenewed.Load() {
 		p.isRenewed.Store(true)
-		c.askForRound(0)
+		c.askForRound(0 /* readers */)
 	}
 	return p.state
 }
@@ -169,7 +170,8 @@ func (c *cache) wrote(definition, id string) {
 	defer c.mu.Unlock()
 	count := c.writes.Add(1)
 	c.unseen[id] = count
-	if len(c.unseen) > maxUnseenIDs { // Instead of these ids, all records then count as written.
+	if len(c.unseen) > maxUnseenIDs {
+		// Forget the ids to bound the memory. Reads of every record then wait for a round.
 		clear(c.unseen)
 		c.forgotten = count
 	}
@@ -208,7 +210,7 @@ func (c *cache) askForRound(readers int) *cacheRound {
 }
 
 func (c *cache) awaitRound(ctx context.Context) (*cacheState, error) {
-	round := c.askForRound(1)
+	round := c.askForRound(1 /* readers */)
 	defer round.readers.Done()
 	select {
 	case <-round.done:

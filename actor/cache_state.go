@@ -75,9 +75,11 @@ func (s *cacheState) remove(id string) {
 	}
 }
 
+// apply replaces a record with its changed row, or only removes it if the row is no longer one of the set's records. A row that
+// cannot be decoded is stored with its error.
 func (s *cacheState) apply(row changes.Row) {
 	s.remove(row.ID)
-	row.ID = strings.Clone(row.ID) // An error would otherwise keep the whole response in memory.
+	row.ID = strings.Clone(row.ID) // The id of a damaged row is stored as it is, and must not keep the whole response in memory.
 	item, isRecord := s.set.decodeChange(row)
 	if !isRecord {
 		return

@@ -86,7 +86,7 @@ func (r *reporter) endCall() {
 	r.callBegan, r.callFirst = time.Time{}, polling.Message{}
 }
 
-// start reports on a queue until ctx ends or stop is called. It then deletes the report, for which stop waits.
+// start reports on a queue in the background until ctx ends or stop is called, and then deletes the report. stop waits for the deletion.
 func (r *reporter) start(ctx context.Context, queue polling.Queue) (stop func()) {
 	r.queue = queue
 	ctx, cancel := context.WithCancel(ctx)
@@ -109,8 +109,8 @@ func (r *reporter) start(ctx context.Context, queue polling.Queue) (stop func())
 	}
 }
 
-// tick updates the stored report. A report is written or deleted once in each interval, and a more severe one at once.
-// A loop without a report looks for those that crashed processes have left behind.
+// tick updates the stored report. It renews or deletes the report once per ReportInterval, but writes a more severe one
+// immediately. While the loop has no report, tick looks for the reports that crashed processes have left behind.
 func (r *reporter) tick(ctx context.Context) error {
 	report := r.observe()
 	isRenewalDue := time.Since(r.writtenAt) >= polling.ReportInterval

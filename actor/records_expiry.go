@@ -68,12 +68,14 @@ func (rs *recordSet) hasExpired(loaded *store.Execution) bool {
 	return hidden.Of(rs.s.st).Expiry().HasEnded(loaded)
 }
 
-// deleteExpiredViolator reports whether a declaration has failed with err because of a record that is now deleted.
-func (rs *recordSet) deleteExpiredViolator(ctx context.Context, err error) bool {
-	for _, id := range keys.Violators(err) {
+// deleteExpiredViolator deletes an expired record that has made the declaration of a key fail with declareErr. It reports
+// whether to declare the key again, because a record that declareErr names is now gone or has changed.
+func (rs *recordSet) deleteExpiredViolator(ctx context.Context, declareErr error) bool {
+	for _, id := range keys.Violators(declareErr) {
 		e, err := rs.s.st.Load(ctx, id)
 		if err == nil && rs.hasExpired(e) {
-			// Each further one would cost another pass over all records. If the sweep fails, it only saves nothing.
+			// Delete the other expired records too, because each violator among them would cost another pass over all
+			// records. The sweep only saves time, so its error is ignored.
 			_ = hidden.Of(rs.s.st).Expiry().Sweep(ctx)
 			if err = rs.s.delete(ctx, e); err == nil {
 				return true

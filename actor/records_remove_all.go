@@ -96,7 +96,7 @@ func (r *removal) removePage(ctx context.Context, items []store.Summary) error {
 		remove := func(tx *Tx) error {
 			verdicts[i] = r.removeIfSelected(tx, item)
 			if errors.Is(verdicts[i], errRelist) || errors.Is(verdicts[i], store.ErrNotFound) {
-				return store.ErrSkip // An error would reach the store's log and its failure callback.
+				return store.ErrSkip // Neither is a failure, and any other error would reach the store's log and its failure callback.
 			}
 			return verdicts[i]
 		}

@@ -128,7 +128,8 @@ func (sw *sweeper) keepSweepingForWatchers(ctx context.Context) {
 func (sw *sweeper) warnOnce(ctx context.Context, message string) func(error) {
 	hasWarned := false
 	return func(err error) {
-		isOutage := errors.Is(err, store.ErrUnavailable) || errors.Is(err, store.ErrClosed) // The application's own calls report that.
+		// An outage is not logged, because the application learns of it from its own calls.
+		isOutage := errors.Is(err, store.ErrUnavailable) || errors.Is(err, store.ErrClosed)
 		if err == nil {
 			hasWarned = false
 		} else if !hasWarned && !isOutage && ctx.Err() == nil {

@@ -197,7 +197,8 @@ func (rs *recordSet) delete(ctx context.Context, ref recordRef) error {
 	return err
 }
 
-// removeIfUnchanged removes a record, or fails with a conflict unless it is stored as its caller has loaded it.
+// removeIfUnchanged removes a record if it still has the expected version and token, and otherwise fails with a conflict.
+// It must make the transaction's first change.
 func (tx *Tx) removeIfUnchanged(expected store.CommitRef) error {
 	v, err := tx.readToChange(expected.ID, false /* creates */)
 	if err != nil {
@@ -206,7 +207,7 @@ func (tx *Tx) removeIfUnchanged(expected store.CommitRef) error {
 	if err := tx.remove(v); err != nil {
 		return err
 	}
-	// The check follows the removal, whose write has the stored version and token. If it fails, the transaction stores nothing.
+	// Only the removal's write exposes the stored token, so the check comes second. A failed check discards the removal.
 	found := tx.changes[0].write.Ref()
 	if found.Base != expected.Base || found.BaseToken != expected.BaseToken {
 		return &store.ConflictError{ID: expected.ID, Expected: expected.Base, Found: found.Base}

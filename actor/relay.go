@@ -130,8 +130,8 @@ func (r *relay) run(ctx context.Context, l *loop) error {
 	return nil
 }
 
-// drain delivers until only held messages are left. It outlasts failures, because the polls may not find the same
-// message again soon. It pauses without the lease, because another process may do better.
+// drain delivers until only held messages are left. After a failure it tries again instead of returning, because the polls
+// may not find the same message again soon. It does not hold the lease while it pauses, so that another process can try.
 func (r *relay) drain(ctx context.Context, lock *coordination.Lock) {
 	for ctx.Err() == nil {
 		err := r.deliverUnder(ctx, lock)
@@ -157,8 +157,8 @@ func (r *relay) openLeases(ctx context.Context) (*coordination.Provider, error) 
 	}
 }
 
-// awaitWork polls until it finds a message or a retry is due, and reports whether it has. It gives up when ctx ends, or
-// at the deadline unless that is zero.
+// awaitWork polls until it finds a message or a retry is due, and then returns true. It returns false when ctx ends or
+// the deadline passes. A zero deadline means none.
 func (r *relay) awaitWork(ctx context.Context, deadline time.Time) bool {
 	for ctx.Err() == nil && (deadline.IsZero() || time.Now().Before(deadline)) {
 		r.checkHolds(ctx)
@@ -184,7 +184,8 @@ type tenure struct {
 	calling context.Context
 }
 
-// beginTenure returns a context for the relay's own requests, which also ends when the lease is lost, and the lease's tenure.
+// beginTenure returns a context for the relay's own requests, and the tenure, which has the context for fn. Both contexts
+// end when the lease is lost or end is called.
 func beginTenure(ctx context.Context, lease *coordination.Held) (_ context.Context, _ tenure, end func()) {
 	calling, endCalling := outlast(ctx, pageGrace)
 	ctx, cancel := context.WithCancel(ctx)
@@ -247,11 +248,12 @@ func (r *relay) deliverRound(ctx context.Context, t tenure) (hadMessages bool, e
 	return len(messages) > 0 || hasReleased, err
 }
 
-// deliverInPages delivers messages, except those of the records that fail.
+// deliverInPages passes messages to fn a page at a time. After a page fails, it starts again with a single message. If that
+// fails, it holds the message's record and skips the record's other messages. It returns errOutage if too many records fail in a row.
 func (r *relay) deliverInPages(ctx context.Context, t tenure, messages []message) error {
 	for len(messages) > 0 {
 		if r.failedRecords > 0 {
-			// The failures may be an outage, or a series of bad messages. Trying the last message's record next shows which.
+			// The failures may be an outage, or a series of bad messages. To tell which, try a record from the end of the list.
 			moveToFront(messages, messages[len(messages)-1].Record)
 		}
 		if err := r.prepareCall(ctx, t); err != nil {
@@ -291,7 +293,8 @@ func moveToFront(messages []message, record polling.Record) {
 	messages[0] = first
 }
 
-// prepareCall removes the messages that were delivered some time ago. It returns an error if fn must not be called.
+// prepareCall precedes each call of fn. It removes the delivered messages once the first has waited for removalDelay.
+// After an error, fn must not be called.
 func (r *relay) prepareCall(ctx context.Context, t tenure) error {
 	if time.Since(r.deliveredSince) >= removalDelay {
 		if err := r.removeDelivered(ctx); err != nil {

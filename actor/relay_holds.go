@@ -56,7 +56,7 @@ func (hs holds) toRetry() (ready []hold) {
 	return ready[:min(len(ready), polling.Window)]
 }
 
-// hold holds the record of a message that has failed alone.
+// hold records that a message has failed in a page of its own. Reads then skip all messages of its record until the record is released.
 func (r *relay) hold(ctx context.Context, m message, cause error) {
 	h, isHeld := r.holds[m.Record]
 	if !isHeld {
@@ -169,11 +169,11 @@ func (r *relay) nextProbe(ready []hold) hold {
 	return ready[0]
 }
 
-// readHeld returns the messages of some holds in their order, as far as they fit into a page. It releases a record
-// whose row has changed.
+// readHeld reads the held messages that fit into a page, and returns them in the order of wanted. In an outage it reads
+// only one. It releases a record if the row with the held number is no longer the same message, or cannot be decoded.
 func (r *relay) readHeld(ctx context.Context, wanted []hold) (messages []message, _ error) {
 	if r.isInOutage() {
-		wanted = []hold{r.nextProbe(wanted)} // The first failure would end the retries.
+		wanted = []hold{r.nextProbe(wanted)} // In an outage, the first failure ends the retries anyway.
 	}
 	seqs := make([]int64, len(wanted))
 	for i, h := range wanted {

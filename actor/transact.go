@@ -293,8 +293,8 @@ func (tx *Tx) change(v *view, base *store.Execution, fn func(*store.Commit) erro
 	return tx.remove(v)
 }
 
-// supersede frees the state of the transaction's previous change to a record, because the change next replaces that state.
-// It drops the previous change entirely, unless the commit still needs its side effects or its check of the version.
+// supersede frees the state of the transaction's previous change to v's record, which next is about to replace. It also
+// drops the previous change, unless the commit still needs that change's side effects or its check of the version.
 func (tx *Tx) supersede(v *view, next *change) {
 	if hasPreviousChange := v.state != v.found; !hasPreviousChange {
 		return
@@ -311,7 +311,7 @@ func (tx *Tx) supersede(v *view, next *change) {
 	if checksVersion || hasSideEffects {
 		return
 	}
-	next.isLast = next.isLast || previous.isLast
+	next.isLast = next.isLast || previous.isLast // If the dropped change would have closed the group, next does.
 	tx.changes = slices.Delete(tx.changes, i, i+1)
 }
 

@@ -79,7 +79,7 @@ func (up *updater) abandonCalls() (abandoned []*transaction) {
 			abandoned = append(abandoned, r.u)
 		}
 		abandoned = append(abandoned, u)
-		up.owners.Done()
+		up.owners.Done() // The owner will not call Done itself, because endCall ends its goroutine.
 	}
 	return abandoned
 }

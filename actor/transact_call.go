@@ -140,7 +140,7 @@ func (u *transaction) pendingError(why error) error {
 // finish resolves an admitted update and frees its place in the queue. It must be called exactly once.
 func (u *transaction) finish(done store.Committed, err error) {
 	u.timer.Stop()
-	if u.losses >= maxLosses {
+	if mayHaveAskedForTurn := u.losses >= maxLosses; mayHaveAskedForTurn {
 		u.updater.requester.WithdrawJoint(u)
 	}
 	if err != nil {

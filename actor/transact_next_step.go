@@ -78,7 +78,8 @@ func nextStep(f groupFacts) groupStep {
 func afterCommit(f groupFacts) groupStep {
 	err := f.requests.commitErr
 	// ErrGone does not say what is gone, so it is clear only for a single change to a single record.
-	isGoneUnclear := errors.Is(err, store.ErrGone) && f.changes+f.records > 2
+	hasSeveralChangesOrRecords := f.changes+f.records > 2 // A commit has at least one of each.
+	isGoneUnclear := errors.Is(err, store.ErrGone) && hasSeveralChangesOrRecords
 	// An update that repeats an event must fail with ErrGone, even if its change would also take another record's key.
 	mayHideRepeat := isGoneUnclear || errors.Is(err, store.ErrTaken)
 	switch {
@@ -86,7 +87,8 @@ func afterCommit(f groupFacts) groupStep {
 		return finishCommitted
 	case mayHideRepeat && f.hasUncheckedEvents:
 		return checkEvents
-	// The group removes no timer or inbox event that could be gone. So a record that it found absent has existed briefly.
+	// The group removes no timer or inbox event that could be gone. So the cause is a conflict: a record that the group
+	// found absent has existed briefly.
 	case isGoneUnclear && !f.consumes:
 		return rerunAfterConflict
 	case isConflict(err):

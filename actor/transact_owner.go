@@ -123,7 +123,7 @@ func (o *owner) settleGroup() {
 	case failChanges:
 		o.failChanges(g.requests.commitErr)
 	case rerunWithRepeats:
-		o.lastMember = g.newest().number // Newcomers could bring further repeats.
+		o.lastMember = g.newest().number // Admit no later updates to the group, because their events are unchecked.
 		o.retryGroup(nil)
 	case rerunAfterConflict:
 		o.retryAfterConflict(g.requests.commitErr)

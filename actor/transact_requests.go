@@ -33,9 +33,11 @@ func (o *owner) load(ids []string, upTo int) error {
 	return err
 }
 
+// handleFailedLoad fails the queued updates up to the number upTo, unless another load may succeed. reads is how many
+// executions and keys the load has asked for.
 func (o *owner) handleFailedLoad(err error, reads, upTo int) {
 	if o.isTentative && isAnswer(err) {
-		return // The next load has a proof.
+		return // The error may come from a stale state. The next load is not tentative.
 	}
 	if isDivisible := reads > 1 && o.groupLimit > 1; isDivisible && errors.Is(err, store.ErrTooLarge) {
 		o.groupLimit /= 2

@@ -177,7 +177,8 @@ func (o *owner) pauseForRivals() {
 	}
 }
 
-// pause leaves the owner's executions to rivals, for the given time or as long as its callers can wait.
+// pause blocks the owner for length, so that rivals can commit to its executions. It takes at most half of the store's time
+// limit, and half of the time until a queued update's deadline. It ends early if the store closes.
 func (o *owner) pause(length time.Duration) {
 	now := time.Now()
 	pause := min(length, o.updater.db.limit/2)

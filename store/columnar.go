@@ -91,7 +91,8 @@ func differOnlyInTexts(a, b engine.Statement) bool {
 	return a.SQL == b.SQL && slices.EqualFunc(a.Args, b.Args, func(x, y engine.Value) bool { return x == y || isText(x) && isText(y) })
 }
 
-// joinGroup returns a statement whose result has a cell for each statement of a group.
+// joinGroup returns a statement whose result has a cell for each statement of a group. A statement that joinedColumns does
+// not name is returned unchanged.
 func joinGroup(stmts []engine.Statement, group []int) engine.Statement {
 	st := stmts[group[0]]
 	cols := joinedColumns[st.Name]
@@ -102,7 +103,11 @@ func joinGroup(stmts []engine.Statement, group []int) engine.Statement {
 	if len(group) == 1 {
 		return st
 	}
-	// The texts come from a table. The integers remain parameters, since a LIMIT cannot refer to a column.
+	// The statement becomes a subquery that runs once for each row of a table with the group's text arguments:
+	//
+	//	SELECT (… texts.column1 … LIMIT ?) AS joined_rows FROM (VALUES (?),(?)) texts
+	//
+	// The other arguments are the same for the whole group. They remain parameters, since a LIMIT cannot refer to a column.
 	var args []engine.Value
 	parts := strings.Split(st.SQL, "?")
 	textCount := 0
@@ -141,7 +146,8 @@ func joinColumns(sql string, cols []resultColumn) string {
 
 // splitGroup sets the results of a group's statements from the answer to joinGroup. It reports false if it cannot.
 func splitGroup(answer engine.Result, cols []resultColumn, group []int, results []engine.Result) (ok bool) {
-	if answer.Column(joinedRowsAs) != 0 { // A test double answers even a joined statement with ordinary rows.
+	// The answer has ordinary rows if joinGroup has left the statement unchanged, or if it comes from a test double.
+	if isJoined := answer.Column(joinedRowsAs) == 0; !isJoined {
 		results[group[0]] = answer
 		return len(group) == 1
 	}

@@ -42,7 +42,9 @@ func (x expiry) SweepRecent(ctx context.Context) error {
 	return x.sweep(ctx, now.Add(-sweepPatience), 0)
 }
 
-// sweep deletes what has expired since a time. It rests only while the oldest record is younger than patience.
+// sweep deletes the executions that have expired since a time, or all expired ones if since is zero. It rests between
+// transactions only while the oldest of a page has been expired for less than patience. It continues past an execution that
+// the database refuses to delete, and returns the last such refusal.
 func (x expiry) sweep(ctx context.Context, since time.Time, patience time.Duration) error {
 	s := x.s
 	ctx = enginectx.Poll.Mark(ctx) // Each deletion checks its version, so an old state does no harm.
@@ -51,7 +53,9 @@ func (x expiry) sweep(ctx context.Context, since time.Time, patience time.Durati
 	})
 	leastAge := time.Duration(math.MaxInt64)
 	var refusal error
-	for after := (labelledExpiry{at: cmp.Or(expiryLabel(expiryMicros(since)), "0")}); ; {
+	const beforeAllTimes = "0" // The label of the zero time is empty.
+	after := labelledExpiry{at: cmp.Or(expiryLabel(expiryMicros(since)), beforeAllTimes)}
+	for {
 		page, err := x.nextExpired(ctx, after)
 		if err != nil || len(page.ids) == 0 {
 			return cmp.Or(err, refusal)
@@ -69,7 +73,8 @@ func (x expiry) sweep(ctx context.Context, since time.Time, patience time.Durati
 		deleted, err := s.purger.Expire(ctx, s.tables(), victims, sweepShare, deadline, func(_ *cleanup.Victim, err error) {
 			refused, refusal = refused+1, err
 		})
-		// Two processes that sweep the same rows would only double the load, so the slower one stops.
+		// Two processes that sweep the same rows would only double the load, so the slower one stops. A sweep is the slower
+		// one if more than half of its victims were already gone or changed.
 		isOvertaken := 2*(deleted+refused) < len(victims)
 		if err != nil || isOvertaken || len(page.ids) < sweepPage {
 			return cmp.Or(err, refusal)

@@ -26,7 +26,9 @@ func isJoint(w *Write) bool { return w.joint != nil }
 
 func isTracked(w *Write) bool { return w.attempts != nil }
 
-// newTrackedRequest reads what belongs to the executions that the batch removes, and gives the request its receipt.
+// newTrackedRequest returns the trackedRequest of a batch, or nil if no write is tracked. It plans the deletion of the
+// executions that the joints remove, which takes a read. If the engine can lose a response, it also issues the request's
+// token, gives each joint its receipt, and adds the removal of old tokens.
 func (a *applier) newTrackedRequest(batch []*Write) (*trackedRequest, error) {
 	if !slices.ContainsFunc(batch, isTracked) {
 		return nil, nil
@@ -42,7 +44,7 @@ func (a *applier) newTrackedRequest(batch []*Write) (*trackedRequest, error) {
 		}
 		heads = append(heads, head)
 		for _, w := range head.joint.removed {
-			// The victim is the row as the commit leaves it, so a loser deletes nothing.
+			// The deletion requires the version and token that the commit writes, so a joint that loses deletes nothing.
 			victims = append(victims, &cleanup.Victim{
 				ID: w.ID, Definition: w.Definition, Version: w.Version, Token: &w.Token, Created: w.Created,
 				Receipt: plan.DeletionToken(w.ID, w.Created, now),
@@ -66,6 +68,7 @@ func (a *applier) newTrackedRequest(batch []*Write) (*trackedRequest, error) {
 		r.cleanup.SweepTokens(s.tables(), plan.SeriesJoints)
 	}
 	if r.token.Forget != (plan.Tokens{}) {
+		// A series has about SeriesJoints joints. Each leaves at most its own mark and the two tokens of its request.
 		const maxTokensOfSeries = 4 * plan.SeriesJoints
 		r.cleanup.RemoveTokens(s.tables(), r.token.Forget, maxTokensOfSeries)
 	}
@@ -105,6 +108,8 @@ func (a *applier) sendTracked(r *trackedRequest, p *plan.Plan, send func() error
 	}
 	err := send()
 	if p.RefusedAtReceipt(err) {
+		// Storing the request's token fails on purpose if an earlier copy of the request has stored it. That copy may have
+		// been applied, so the outcome is unknown unless a read shows that the token is absent.
 		if stored, readErr := a.readReceipts([]string{r.token.Token}); readErr != nil || stored[r.token.Token] {
 			err = &engine.Error{Op: "exec", Outcome: engine.Unknown, Err: errDuplicated}
 		}

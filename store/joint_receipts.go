@@ -132,7 +132,7 @@ func (a *applier) settleAttempts(batch []*Write) (rest []*Write) {
 			w.encoded.Uncertain = true
 			a.reportUnknown(w, UnknownError{}, err)
 		default:
-			// Another caller may yet send a copy of a write that is being settled.
+			// A copy that Store.Settle has sent stays uncertain, because another caller may yet send a further copy.
 			w.encoded.Uncertain = w.isSettleCopy || !w.attempts.areAllKnown()
 			rest = append(rest, w)
 		}

@@ -36,7 +36,7 @@ func filterHash(q *ListQuery) uint64 {
 // keyEnd separates a sorted key from the id in a cursor. No key contains it.
 const keyEnd = "\x00"
 
-// takeCursor validates the query's cursor, and notes where it stands.
+// takeCursor validates the query's cursor, and stores the position that it encodes in l.
 func (l *listBuilder) takeCursor() (err error) {
 	if l.query.Cursor == "" {
 		return nil

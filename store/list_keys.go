@@ -47,7 +47,7 @@ func (l *listBuilder) takeLabels(limits *Limits) error {
 			l.skipsExpired = true
 			continue
 		}
-		if selections[i] != nil {
+		if isKey := selections[i] != nil; isKey {
 			l.skipsExpired = true
 		} else if err := limits.label(label); err != nil {
 			return inList("Labels", i, err)
@@ -93,7 +93,11 @@ func (l *listBuilder) addName(sql string, label listLabel) {
 	l.add(sql+f.Form().NameOf("?", "?"), engine.Text(f.Definition), engine.Text(f.Name))
 }
 
-// fromSortedKey appends a FROM clause that yields the rows of the key's range as l, and their executions as e.
+// fromSortedKey appends a FROM clause with the alias l for the rows of the key's range, and e for their executions. It ends in
+// a WHERE clause, to which the caller can append conditions with AND.
+//
+// Both forms make the database walk the key's index, and look up each execution. SQLite keeps the order of a CROSS JOIN. On
+// PostgreSQL, OFFSET 0 keeps the planner from turning the lookup into a join that it could reorder.
 func (l *listBuilder) fromSortedKey() {
 	if l.dialect == engine.SQLite {
 		l.add(" FROM quorate_sorted_keys l INDEXED BY quorate_sorted_keys_value CROSS JOIN executions e WHERE e.id=l.execution_id")
@@ -150,8 +154,8 @@ func (l *listBuilder) addUnexpired(table string) {
 	}
 }
 
-// readClock gives a query that skips expired records the database's time. A read that may be stale must work without a
-// leader, so it takes the last reading.
+// readClock sets l.databaseNow if the query skips expired records. A stale query must work without a leader, so it uses
+// the last reading of the database's clock.
 func (s *Store) readClock(ctx context.Context, l *listBuilder) error {
 	if !l.skipsExpired {
 		return nil

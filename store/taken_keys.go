@@ -25,8 +25,8 @@ func (a *applier) splitByKeys(p *plan.Plan, batch []*Write, err error) bool {
 	return a.applyAroundTakenKeys(batch, field, explainKeys(p, batch[:1], err))
 }
 
-// applyAroundTakenKeys fails the commits whose keys in a field are taken, and applies the other writes. It returns
-// false if the holders do not divide the batch, and has then done nothing.
+// applyAroundTakenKeys fails the commits whose keys in a field are taken with reason, and applies the other writes. If
+// all claims are free, or all are doubtful, it does nothing and returns false.
 func (a *applier) applyAroundTakenKeys(batch []*Write, field string, reason error) bool {
 	holders := a.readHolders(batch, field)
 	var free, doubtful []*Write
@@ -125,7 +125,7 @@ func (h *keyHolders) claimOfKey(w *Write, read *Read) claim {
 	case h.writers[holder.ID] != nil:
 		return claimIsDoubtful // Another write of the batch may release the key.
 	case expiry{h.s}.HasEnded(holder):
-		return claimIsDoubtful
+		return claimIsDoubtful // The holder has expired, and its deletion releases the key.
 	case !stillHasKey:
 		return claimIsDoubtful // The holder has changed while the triggers were off.
 	}
@@ -135,8 +135,8 @@ func (h *keyHolders) claimOfKey(w *Write, read *Read) claim {
 // canOnlyFailByKey reports whether a commit that needs a taken key may be failed with ErrTaken, without sending it. It must
 // be sent if an earlier copy of it may have been applied, or if it may have a conflict, which is reported before a taken key.
 func (h *keyHolders) canOnlyFailByKey(w *Write) bool {
-	hasReadKeys := isJoint(w) && len(w.joint.AbsentKeys) > 0
-	if w.encoded.Uncertain || hasReadKeys {
+	expectsAbsentKeys := isJoint(w) && len(w.joint.AbsentKeys) > 0 // It has a conflict if one of them has been taken since.
+	if w.encoded.Uncertain || expectsAbsentKeys {
 		return false
 	}
 	for part := range w.parts {

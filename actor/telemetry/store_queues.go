@@ -25,6 +25,7 @@ func queuesOf(siblings []*Observer) map[queueName]queueGauges {
 		if len(all) == 0 {
 			continue
 		}
+		// StoreQueues covers the whole database, so the status of any definition will do.
 		for _, q := range all[0].StoreQueues.ByName.All() {
 			name := queueName{q.Table, q.DefinitionID, q.Name}
 			sum := sums[name]

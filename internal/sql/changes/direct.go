@@ -65,6 +65,8 @@ func (d direct) serveAfterMark(ctx context.Context, at cursor) page {
 	return p
 }
 
+// markAndRead writes a new mark, and then reads the cursor's page under that mark. If the database refuses the mark because
+// its history has changed, the position is lost.
 func (d direct) markAndRead(ctx context.Context, at cursor) page {
 	marked := page{next: at}
 	d.mark(ctx, map[string][]*page{at.Definition: {&marked}})
@@ -74,7 +76,8 @@ func (d direct) markAndRead(ctx context.Context, at cursor) page {
 	case marked.err != nil:
 		return marked
 	}
-	// Any snapshot with the mark has all earlier writes, so only one without it needs a proof.
+	// A snapshot that has the new mark has all earlier writes, so a weak read is enough. A weak read that reports a lost
+	// position may only be stale, so a linearizable read decides.
 	p := d.readMarked(ctx, engine.Weak, marked.next)
 	if p.err == ErrPositionLost {
 		p = d.readMarked(ctx, engine.Linearizable, marked.next)
@@ -102,8 +105,9 @@ func (d direct) readMarked(ctx context.Context, level engine.Consistency, at cur
 	return at.withUnproven(p, query.RowsOf(results[2]))
 }
 
-// withUnproven checks the cursor's unproven changes against its page. The next cursor stays before the changes since the
-// mark, and expects to read them again.
+// withUnproven returns the page with the unproven changes of its next cursor. A change is unproven if it is later than the
+// mark under which it was read, so a restore could undo it unnoticed. The next cursor stays before the changes in sinceMark,
+// and each is proven when a later page has it again.
 func (c cursor) withUnproven(p page, sinceMark []query.Row) page {
 	unproven := make(map[string]bool)
 	maps.Copy(unproven, c.unproven)
@@ -113,14 +117,15 @@ func (c cursor) withUnproven(p page, sinceMark []query.Row) page {
 		}
 	}
 	switch {
-	case p.isComplete && len(unproven) > 0:
+	case p.isComplete && len(unproven) > 0: // The database no longer has a change that was read earlier.
 		return page{err: ErrPositionLost}
-	case len(sinceMark) == maxUnproven:
+	case len(sinceMark) == maxUnproven: // The list may be cut off. This error makes the caller mark and read again.
 		return page{err: errNotMarked}
 	}
 	for _, row := range sinceMark {
-		unproven[row.Text(0)] = true
-		p.next.Seq = min(p.next.Seq, row.Int(1))
+		id, seqAtMark := row.Text(0), row.Int(1)
+		unproven[id] = true
+		p.next.Seq = min(p.next.Seq, seqAtMark)
 	}
 	p.next.unproven = unproven
 	return p

@@ -184,6 +184,7 @@ func (p *poller) run() {
 	}
 }
 
+// awaitOccasion waits until the next round is due, and returns why. It also returns when the poller stops.
 func (p *poller) awaitOccasion(tick, busyTick <-chan time.Time) occasion {
 	if !p.isAnyBusy() {
 		busyTick = nil

@@ -74,7 +74,7 @@ func (rd reader) withNews(ctx context.Context, reads []*read) ([]*read, error) {
 	return changed, nil
 }
 
-// probeFor returns the text and the arguments of a probe.
+// probeFor returns the query of [reader.withNews] and its arguments. It selects the indexes of the reads that may have news.
 func (sql *statements) probeFor(reads []*read) (string, []engine.Value) {
 	if len(reads) == 1 && sql.probeOne != "" {
 		at := reads[0].at
@@ -126,7 +126,7 @@ func (rd reader) rereadWithProof(ctx context.Context, reads []*read) error {
 	return rd.readPages(ctx, reads, false /* isPoll */)
 }
 
-// readPages reads from one snapshot.
+// readPages sets the page of each read, all from one snapshot.
 func (rd reader) readPages(ctx context.Context, reads []*read, isPoll bool) error {
 	dialect := rd.db.Engine().Traits().Dialect
 	if isPoll {
@@ -142,7 +142,8 @@ func (rd reader) readPages(ctx context.Context, reads []*read, isPoll bool) erro
 		return err
 	}
 	for i, r := range reads {
-		r.page = r.at.pageOf(dialect, query.FirstOf(results[2*i]), query.RowsOf(results[2*i+1]))
+		state, rows := results[2*i], results[2*i+1] // Each read has two statements.
+		r.page = r.at.pageOf(dialect, query.FirstOf(state), query.RowsOf(rows))
 	}
 	return nil
 }
@@ -163,8 +164,8 @@ func (rd reader) markPages(ctx context.Context, reads []*read, readErr error) {
 	}
 }
 
-// mark writes a mark for each definition, and puts it into that definition's pages. A write is never repeated, because it
-// would then be later than the failure, which may have been a failover. The pages are read again instead.
+// mark writes a mark for each definition, and sets that mark, or the error, in the definition's pages. A failed write is never
+// repeated: after a failover, it could mark a database other than the one that was read. The pages are read again instead.
 func (rd reader) mark(ctx context.Context, pages map[string][]*page) {
 	eng := rd.db.Engine()
 	definitions := slices.Sorted(maps.Keys(pages))

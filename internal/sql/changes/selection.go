@@ -16,7 +16,8 @@ type selection []string
 
 var everything = selection{""}
 
-// selectionOf refuses whatever the database would, because a refusal would fail the other watchers of the request too.
+// selectionOf returns the selection of some prefixes, or of everything if there are none. It rejects any prefix that the
+// database would refuse, because that refusal would also fail the other watchers that share the request.
 func selectionOf(prefixes []string) (selection, error) {
 	if len(prefixes) == 0 {
 		return everything, nil

@@ -86,26 +86,28 @@ func (sql *statements) advanceTrimmed(definition engine.Value, now time.Time) []
 	const (
 		marks    = ` FROM quorate_marks WHERE definition_id=?1`
 		oldMarks = marks + ` AND token<?2`
-		// A mark without writes stores one less than it allows. A process of 0.14 trims by low alone, and must keep the
-		// newest change, because it writes no placeholder.
+		// allowed is the seq below which the selected marks allow changes to be deleted. The marks that Trim adds have
+		// writes=0, and store that seq minus one. A process of release 0.14 trims by low alone and writes no placeholder,
+		// so it must keep the newest change.
 		allowed = `max(CASE WHEN writes=0 THEN low+1 ELSE low END)`
 		horizon = `(SELECT ` + allowed + oldMarks + `)`
 	)
-	only := []engine.Value{definition}
-	present := []engine.Value{definition, tokenPrefixAt(now.Truncate(timeMarkStep).Add(timeMarkStep))}
-	old := []engine.Value{definition, tokenPrefixAt(now.Add(-retention))}
+	// A token begins with its time, so ?2 is a time: the end of the present period, or the start of the retention.
+	definitionArgs := []engine.Value{definition}
+	presentArgs := []engine.Value{definition, tokenPrefixAt(now.Truncate(timeMarkStep).Add(timeMarkStep))}
+	oldArgs := []engine.Value{definition, tokenPrefixAt(now.Add(-retention))}
 	return []engine.Statement{
 		// Add a mark for the present period, unless an earlier mark covers all changes.
-		{Name: "watch trim", Args: present, SQL: `INSERT INTO quorate_marks(definition_id,token,writes,high,low) SELECT ?1,?2,0,0,` + sql.settled + `-1` +
+		{Name: "watch trim", Args: presentArgs, SQL: `INSERT INTO quorate_marks(definition_id,token,writes,high,low) SELECT ?1,?2,0,0,` + sql.settled + `-1` +
 			ofDefinition + sql.isOurs + ` AND ` + sql.settled + `>coalesce((SELECT ` + allowed + marks + `),0) ON CONFLICT(definition_id,token) DO NOTHING`},
 		// Raise trimmed to what the old marks allow.
-		{Name: "watch trim", Args: old, SQL: `UPDATE quorate_watched AS w SET trimmed=` + horizon + `,tx=` + sql.tx +
+		{Name: "watch trim", Args: oldArgs, SQL: `UPDATE quorate_watched AS w SET trimmed=` + horizon + `,tx=` + sql.tx +
 			` WHERE w.definition_id=?1 AND w.trimmed<` + horizon + ` AND ` + sql.isOurs},
 		// If that covers all changes, a placeholder keeps the counter from going back.
-		{Name: "watch trim", Args: only, SQL: `INSERT INTO quorate_changes(definition_id,execution_id,seq) SELECT ?1,'` + placeholderID + `',w.trimmed` +
+		{Name: "watch trim", Args: definitionArgs, SQL: `INSERT INTO quorate_changes(definition_id,execution_id,seq) SELECT ?1,'` + placeholderID + `',w.trimmed` +
 			ofDefinition + sql.isOurs + ` AND w.trimmed>` + sql.head + ` ON CONFLICT(definition_id,execution_id) DO UPDATE SET seq=excluded.seq`},
 		// Delete the old marks whose positions are all lost.
-		{Name: "watch trim", Args: old, SQL: `DELETE` + oldMarks + ` AND high+1<(SELECT trimmed FROM quorate_watched WHERE definition_id=?1)`},
+		{Name: "watch trim", Args: oldArgs, SQL: `DELETE` + oldMarks + ` AND high+1<(SELECT trimmed FROM quorate_watched WHERE definition_id=?1)`},
 	}
 }
 

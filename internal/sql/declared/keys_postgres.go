@@ -36,12 +36,15 @@ func (f keysFunction) definer() migration.Definer {
 // It raises the error for a duplicate itself, because the DETAIL of the unique index would put the key into the server's log.
 //
 // A writer at REPEATABLE READ would miss the declarations and keys that were added after its snapshot. Whoever adds those
-// also updates the row of quorate_keys_changed, so that such a writer gets a serialization failure.
+// also updates the row of quorate_keys_changed. The function's INSERT into that table then fails on purpose, with a
+// serialization failure.
 //
-// The first way to read the context parses less often, but fails for a NUL and for what is not JSON.
+// The function reads the context with a cast to json, which parses less often than [KeySource]. It falls back to KeySource if
+// that fails, as it does for a NUL or for invalid JSON.
 //
-// A key stays behind if its record changes while the triggers are off. So a key is taken only if its holder still has it.
-// The holder may also lose the key and regain it during that check, but its row then has another xmin.
+// A stale key stays behind if its record changes while the triggers are off. So on a conflict, the function computes the
+// holder's keys anew, and deletes the conflicting key if it is stale. The condition on xmin spares a key that the holder has
+// regained during that check.
 func (f keysFunction) body() string {
 	insert := `INSERT INTO ` + f.keys + ` VALUES(NEW.id,names[i],keys[i]` + f.uniqueColumn + `) ON CONFLICT DO NOTHING;`
 	return `DECLARE context json; document text; holder text; writer xid;

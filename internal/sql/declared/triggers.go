@@ -35,7 +35,7 @@ func (s *Set) HasTriggers(d engine.Dialect, definition string) string {
 		` AND position(`+zero+`||convert_to(%s,getdatabaseencoding())||`+zero+` IN `+zero+`||tgargs)>0)=%d`, list, definition, len(names))
 }
 
-// IsOutdated returns a condition in SQL: the triggers are those of an earlier release.
+// IsOutdated returns a condition in SQL: the triggers are those of an earlier release, since their code lacks [Set.Marker].
 func (s *Set) IsOutdated(d engine.Dialect) string {
 	first := s.triggerNames(d)[0]
 	switch {

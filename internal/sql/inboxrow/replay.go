@@ -13,8 +13,8 @@ import (
 func Replay(d engine.Dialect, now time.Time, seqs, marked []int64, mark string) []engine.Statement {
 	args := query.Args(engine.Int, seqs...)
 	parked := ` FROM quorate_inbox WHERE parked+0=1 AND seq IN (` + query.Marks(len(seqs)) + `)`
-	// They are due since long ago, so they go before all others of their executions.
-	// They arrive anew, or they would count as late for the time in which they were parked.
+	// Each parked row is replaced by a new one, with replayed=1 and due=1. That due time puts the event before the other events
+	// of its execution. Its arrival time is now, or the time for which it was parked would make it count as late.
 	insert := `INSERT INTO quorate_inbox(definition_id,execution_id,slot,due,replayed,arrived,event,checkpoints,attempts,exhausted_after,exhausted_by,earlier_errors)` +
 		` SELECT definition_id,execution_id,slot,1,1,CAST(? AS BIGINT),event,checkpoints,exhausted_after,exhausted_after,` +
 		`CASE WHEN exhausted_after>0 THEN exhausted_by END,` + SQLReplayedErrors(d)
@@ -24,7 +24,7 @@ func Replay(d engine.Dialect, now time.Time, seqs, marked []int64, mark string) 
 		{Name: "replay", SQL: `DELETE` + parked, Args: args},
 	}
 	if d == engine.PostgreSQL {
-		// Another one may replay the same events meanwhile, so only one gets the rows.
+		// Two transactions may replay the same events at once. Inserting only what the DELETE returns requeues each event once.
 		stmts = []engine.Statement{
 			{Name: "replay", SQL: `WITH w AS (DELETE` + parked + ` RETURNING seq,definition_id,execution_id,slot,event,checkpoints,exhausted_after,exhausted_by,error,earlier_errors) ` + insert + ` FROM w ORDER BY seq`, Args: slices.Concat(args, arrived)},
 		}

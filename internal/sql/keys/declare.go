@@ -169,7 +169,7 @@ func (r Request) build(ctx context.Context, eng engine.Engine) error {
 	if at < 0 {
 		return nil // Another process has withdrawn it, so Declare starts again.
 	}
-	// The triggers of a write in flight may have run before the declaration was stored.
+	// The triggers of a write in flight may have run before the declaration was stored, so the fill must wait to see its record.
 	if err := change.AwaitWriters(ctx, eng); err != nil {
 		return err
 	}

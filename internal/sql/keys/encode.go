@@ -23,7 +23,8 @@ import (
 
 const null = "null"
 
-// member returns the JSON of the member that Go's decoder reads under a name, or null.
+// member returns the JSON of the member that Go's decoder reads under a name, or null. That is the last one that has the
+// name in any case, and is not null.
 func member(object, name string) string {
 	found := null
 	if !strings.HasPrefix(object, "{") {
@@ -208,7 +209,8 @@ func (s Spec) firstFieldsIn(context string, n int, needsLast bool) (values []str
 
 func isEmpty(value string) bool { return value == null || value == `""` }
 
-// extend returns each of some beginnings of a key, followed by each of some JSON values of the field i.
+// extend appends the field i to the prefixes of a key. It returns each combination of a prefix and an encoded value, or false
+// if one of the JSON values is of another kind than the field.
 func (s Spec) extend(prefixes []string, i int, values []string) (longer []string, fits bool) {
 	for _, value := range values {
 		encoded, fits := s.encode(i, value)

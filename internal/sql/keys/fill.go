@@ -57,7 +57,8 @@ type filling struct {
 // run gives all records their keys, or returns the violation by the first record that cannot have them. It ends early if the
 // declaration is gone, or another process has checked it.
 //
-// It verifies a page, repairs it if necessary, and verifies it again. So it only reads what an interrupted run has done.
+// It verifies a page, repairs it if necessary, and verifies it again. So the pages that an interrupted run has finished are
+// read, but not written again.
 func (f *filling) run(ctx context.Context) (violation, err error) {
 	sql := fillSQL{f.Field.Form(), f.eng.Traits().Dialect}
 	var pages pace
@@ -175,8 +176,10 @@ func (f *filling) args() []engine.Value {
 func (f Form) purge(ctx context.Context, eng engine.Engine) error {
 	d := eng.Traits().Dialect
 	table := f.Table() + ` k` + query.NoSortOn(d)
+	// next finds the next name among the stored keys, and whether a declaration has that name.
 	next := `SELECT k.name AS name,(SELECT 1 FROM ` + f.Set().List + ` f WHERE f.name=k.name) AS declared FROM ` + table + ` WHERE k.name>? ORDER BY k.name LIMIT 1`
 	page := `SELECT k.execution_id FROM ` + table + ` WHERE k.name=?1 ORDER BY k.value,k.execution_id LIMIT ` + strconv.Itoa(pageSize)
+	// The ||'' makes the planner find the rows by execution_id, and not scan all keys of the name.
 	deletion := `DELETE FROM ` + f.Table() + ` WHERE name||''=?1 AND execution_id` + query.In(d, page)
 	var pages pace
 	for after := ""; ; {

@@ -27,11 +27,13 @@ func (s fillSQL) page() string {
 	if s.dialect == engine.PostgreSQL {
 		column += ` COLLATE "default"` // The column of executions then decides the collation, as its index needs.
 	}
-	definition := `(SELECT ` + column + ` FROM ` + s.form.Set().List + ` WHERE name=?1` +
-		` AND (SELECT 1 FROM quorate_keys_checked c WHERE c.name=?1 AND c.has_gaps*?5=0) IS NULL)`
+	const hasNoRefusedGaps = `c.has_gaps*?5=0` // ?5 is 1 if gaps are refused, and otherwise 0.
+	const isUnchecked = `(SELECT 1 FROM quorate_keys_checked c WHERE c.name=?1 AND ` + hasNoRefusedGaps + `) IS NULL`
+	definition := `(SELECT ` + column + ` FROM ` + s.form.Set().List + ` WHERE name=?1 AND ` + isUnchecked + `)`
 	id := query.InByteOrder(s.dialect, "x.id")
+	isAfterCursor := `(x.quorate_list,` + id + `)>(?3,substr(?4,2))` // ?4 is a [query.Bound].
 	sql := `SELECT x.quorate_list AS list,` + id + ` AS id,x.data AS data FROM executions x` + query.NoSortOn(s.dialect) +
-		` WHERE x.definition_id=` + definition + ` AND (x.quorate_list,` + id + `)>(?3,substr(?4,2))`
+		` WHERE x.definition_id=` + definition + ` AND ` + isAfterCursor
 	if s.dialect == engine.SQLite {
 		sql += ` AND typeof(x.id)='text'` // A cursor cannot hold a blob, and no record with such an id can be loaded.
 	}

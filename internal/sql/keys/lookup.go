@@ -61,7 +61,8 @@ func (l Lookup) Label() (Label, error) {
 	return Label{LabelPrefix + l.Field.Name, string(text)}, err
 }
 
-// Key returns the key that has the values in a unique field.
+// Key returns the one key that the values form, for a lookup in a unique index. Each field needs a value, and the last value
+// must not be empty.
 func (l Lookup) Key() (Key, error) {
 	if l.Field.Form() == Plain {
 		return l.plainKey()

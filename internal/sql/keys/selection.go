@@ -109,8 +109,8 @@ func endOf(prefix string) string {
 // IsNarrowed reports whether the selection leaves out any record.
 func (s *Selection) IsNarrowed() bool { return s.Field.Form() == Plain || s.Ranges[0] != Range{} }
 
-// bound narrows the selection to the values from or before a bound, in its first field without a value. name is that of the
-// bound in a query. A nil bound changes nothing.
+// bound narrows the selection in its first field without a value: to the values from the bound on if isLeast, and otherwise
+// to those before it. A nil bound changes nothing. name is the query's field that an error names.
 func (s *Selection) bound(name string, value any, isLeast bool) error {
 	b, isSet := Freeze(value).(frozen)
 	if !isSet {
@@ -143,12 +143,13 @@ func (s *Selection) refusalOf(b frozen, isLeast bool) string {
 	if !Orders(s) {
 		return `needs a key with a field that Where has given no value, as in Where("placed asc")`
 	}
+	const maxJSONSize = 8 * declared.MaxKeySize // leaves room for escapes
 	switch p := s.spec[s.Given]; {
 	case s.IsUnordered:
 		return fmt.Sprintf("cannot bound the field %q, whose text need not sort like its value", p.Name)
-	case b.kind != p.Kind || len(b.json) > 8*declared.MaxKeySize:
+	case b.kind != p.Kind || len(b.json) > maxJSONSize:
 		return fmt.Sprintf("is not a valid %s, as the field %q needs", p.Kind, p.Name)
-	case !isLeast && b == Freeze(time.Time{}): // Other filters take it for no bound, which would let a removal reach all records.
+	case !isLeast && b == Freeze(time.Time{}): // Other filters read the zero time as no bound. Here, that would let a removal reach all records.
 		return "is the zero time, which selects nothing; for no bound, leave it nil"
 	}
 	return ""

@@ -84,7 +84,7 @@ func refuseKey(text, reason string) error {
 
 func (s Spec) check() error {
 	isSlice := func(p Part) bool { return p.IsSlice }
-	afterFirstSlice := s[slices.IndexFunc(s, isSlice)+1:]
+	afterFirstSlice := s[slices.IndexFunc(s, isSlice)+1:] // all of s if it has no slice
 	switch {
 	case len(s.Text()) > maxText:
 		return &engine.InvalidError{Field: "key", Reason: fmt.Sprintf("is longer than %d bytes", maxText), TooLarge: true}

@@ -119,8 +119,8 @@ func (f *typedField) followPath(t *jsontype.Type, names []string) (reason string
 	return ""
 }
 
-// describeValue sets what follows from the type at the end of the field's path. It returns the kind of the field, or of its
-// elements if it is a slice.
+// describeValue sets value, isOrdered and omitsZero from the type at the end of the field's path, and for a slice also
+// isOptional. It returns the kind of the field, or of its elements if it is a slice.
 func (f *typedField) describeValue() (kind Kind, isSlice bool) {
 	last := f.path[len(f.path)-1]
 	t := last.Type
@@ -177,7 +177,7 @@ func kindOf(t *jsontype.Type) (kind Kind, isOrdered bool) {
 // jsonOf returns how the type stores a value of a field, or null if it cannot.
 func (k *Typed) jsonOf(f *typedField, v reflect.Value) (text string) {
 	defer func() {
-		if recover() != nil { // A JSON method may refuse the zero value in that way.
+		if recover() != nil { // A type's JSON method may panic on the zero value.
 			text = null
 		}
 	}()

@@ -15,6 +15,7 @@ import (
 func (k *Typed) CheckStored() error {
 	for i, f := range k.fields {
 		name := unescape(k.spec[i].Name)
+		// The triggers match names in any case. Only a plain key prefers the exact name, and only if the record has that member.
 		isFoundExactly := k.isPlain() && !f.mayBeOmitted() && !f.isOptional
 		if twin := k.twinOf(f); twin != "" && !isFoundExactly {
 			const reason = "has the field %q, which could be confused with the field %q; such a key must be the bare name of a field that is always stored, without omitempty, omitzero or a pointer"
@@ -40,8 +41,8 @@ func (k *Typed) twinOf(f typedField) string {
 	return ""
 }
 
-// isWritten reports whether the type's JSON has the field i under its name, and with its kind. It tries that with a sample
-// record. If the sample shows nothing, as when a JSON method refuses it, the type is trusted.
+// isWritten reports whether the type's JSON has the field i under its name, and with its kind. It encodes a sample record
+// to find out. It returns true if the sample proves nothing, as when a JSON method fails or panics on it.
 func (k *Typed) isWritten(i int) (isWritten bool) {
 	defer func() {
 		if recover() != nil {
@@ -59,7 +60,7 @@ func (k *Typed) isWritten(i int) (isWritten bool) {
 		return false
 	}
 	_, hasKind := k.spec.encode(i, found[0])
-	return hasKind || k.isPlain()
+	return hasKind || k.isPlain() // A plain key takes a value of any kind.
 }
 
 // sampleRecord returns a pointer to a record in which only the field i is set, and the value of that field or its element.

@@ -185,7 +185,8 @@ func LookupOfTexts(f Field, texts []string) (Lookup, error) {
 		if p.Kind == Text || p.Kind == Time {
 			value = quote(value)
 		}
-		if !json.Valid([]byte(value)) || value != strings.TrimSpace(value) || !p.Kind.has(value) {
+		isBareJSON := json.Valid([]byte(value)) && value == strings.TrimSpace(value)
+		if !isBareJSON || !p.Kind.has(value) {
 			return Lookup{}, refuseValue(p, kindForms[p.Kind])
 		}
 		l.Values = append(l.Values, []string{value})

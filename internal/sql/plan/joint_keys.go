@@ -80,15 +80,17 @@ func (p *Plan) emitAbsentKeys(isAfterSwaps bool) {
 	}
 }
 
+// emitAbsentKeysOf emits the check that some keys of one form are absent. On PostgreSQL the check inserts a placeholder for each
+// key, under an invented record id. The next statement deletes the placeholders, but other takers still wait for the commit.
 func (p *Plan) emitAbsentKeysOf(texts keyTexts, all []keys.Key, isAfterSwaps bool) {
 	slices.SortFunc(all, func(a, b keys.Key) int {
 		return cmp.Or(cmp.Compare(a.Field.String(), b.Field.String()), cmp.Compare(a.Value, b.Value))
 	})
-	checks, placeholders := Rows{Text: texts.checkAbsent}, Rows{Text: texts.drop}
+	checks, placeholderDrops := Rows{Text: texts.checkAbsent}, Rows{Text: texts.drop}
 	for i, k := range slices.Compact(all) {
-		id := engine.Text(p.joints[0].Commits[0].Token + "k" + strconv.Itoa(i))
-		checks.addRow(nil, id, engine.Text(k.Field.Definition), engine.Text(k.Field.Name), query.Bound(k.Value))
-		placeholders.addRow(nil, id)
+		placeholderID := engine.Text(p.joints[0].Commits[0].Token + "k" + strconv.Itoa(i))
+		checks.addRow(nil, placeholderID, engine.Text(k.Field.Definition), engine.Text(k.Field.Name), query.Bound(k.Value))
+		placeholderDrops.addRow(nil, placeholderID)
 	}
 	if texts.freeOrphans != nil && !isAfterSwaps {
 		orphans := Rows{Text: texts.freeOrphans, Args: checks.Args}
@@ -96,7 +98,7 @@ func (p *Plan) emitAbsentKeysOf(texts keyTexts, all []keys.Key, isAfterSwaps boo
 	}
 	p.Statements = checks.Emit(p.Statements, p.traits)
 	if p.traits.Dialect == engine.PostgreSQL {
-		p.Statements = placeholders.Emit(p.Statements, p.traits)
+		p.Statements = placeholderDrops.Emit(p.Statements, p.traits)
 	}
 }
 

@@ -62,7 +62,7 @@ func All(ctx context.Context, s Store, stmts ...engine.Statement) ([]engine.Resu
 	return AllAt(ctx, s, engine.Linearizable, stmts...)
 }
 
-// AllAt is All at any level.
+// AllAt is like [All], but reads at the given consistency level.
 func AllAt(ctx context.Context, s Store, level engine.Consistency, stmts ...engine.Statement) ([]engine.Result, error) {
 	if len(stmts) == 0 {
 		return nil, nil

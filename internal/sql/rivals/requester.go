@@ -188,7 +188,7 @@ func (r *Requester) updateRow() {
 	r.writtenAt = time.Now()
 }
 
-// jointKeys returns the sorted keys of the executions for which transactions ask, as far as a row has room.
+// jointKeys returns the sorted keys of the executions for which transactions ask for a joint turn, up to maxTracked.
 func (r *Requester) jointKeys() []key {
 	r.mu.Lock()
 	defer r.mu.Unlock()

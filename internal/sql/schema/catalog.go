@@ -94,7 +94,8 @@ func (m *Migrator) readNames(ctx context.Context) (map[string]bool, error) {
 	return there, nil
 }
 
-// readCatalog fails if another application's table is in the way, if one of ours is lost, or if Citus has distributed one.
+// readCatalog returns which objects the database has and lacks, and its recorded version. It fails if another application's
+// table is in the way, if one of ours is lost, or if Citus has distributed one.
 func (m *Migrator) readCatalog(ctx context.Context) (catalog, error) {
 	there, err := m.readNames(ctx)
 	if err != nil {
@@ -102,7 +103,7 @@ func (m *Migrator) readCatalog(ctx context.Context) (catalog, error) {
 	}
 	for _, column := range required {
 		if table, name, _ := strings.Cut(column, "."); there[table] && !there[column] {
-			if there["elsewhere:"+table] {
+			if there["elsewhere:"+table] { // It is in a later schema of the search_path, so ours can be created in the first.
 				delete(there, table)
 				continue
 			}

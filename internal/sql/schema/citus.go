@@ -41,8 +41,9 @@ type citusRisks struct {
 	managed []string
 }
 
-// checkCitus returns [engine.ErrSchema] if Citus has spread one of the tables that are there. It would refuse many
-// statements, and could lose a send without an error.
+// checkCitus returns the risks to warn of on a Citus server. there is the result of [Migrator.readNames]. It fails with
+// [engine.ErrSchema] if one of our tables is distributed or replicated, because Citus would then refuse many statements,
+// and could lose a send without an error.
 func (m *Migrator) checkCitus(ctx context.Context, there map[string]bool) (citusRisks, error) {
 	if m.dialect() != engine.PostgreSQL || !there[citusCatalog] {
 		return citusRisks{}, nil
@@ -72,7 +73,8 @@ func (m *Migrator) checkCitus(ctx context.Context, there map[string]bool) (citus
 	}
 	for _, row := range query.RowsOf(results[1]) {
 		hasShards := row.Int(0) == 1
-		hasTwoPhases := hasTwoPhaseTable && row.Int(1) == 2
+		hasBothTriggers := row.Int(1) == 2 // on executions and on quorate_inbox
+		hasTwoPhases := hasTwoPhaseTable && hasBothTriggers
 		risks.commitsApart = hasShards && !hasTwoPhases
 	}
 	return risks, nil

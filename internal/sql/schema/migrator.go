@@ -37,35 +37,38 @@ type Migrator struct {
 
 func (m *Migrator) dialect() engine.Dialect { return m.Engine.Traits().Dialect }
 
-// Ensure creates what is missing. It reads first, so that a worker that
-// starts beside a thousand others writes nothing when all is there; each
-// statement is idempotent, so that workers that start together do not disturb each
-// other. Afterwards it looks again: others may have made a table meanwhile,
-// without the columns that this one adds.
+// Ensure creates or upgrades the schema, and records its version. With MustExist, it only checks the schema.
+//
+// Each pass reads the catalog, and runs the statements for what is missing. So an up-to-date schema costs no write. The statements
+// are idempotent, so that processes can start together. The next pass checks the result, because another process may have
+// created a table meanwhile, without the columns that this release adds.
 func (m *Migrator) Ensure(ctx context.Context) error {
-	const passes = 8
-	tried, defined, repair := false, false, false
-	var marked int64
+	const maxPasses = 8
+	hasTriedDDL, hasAppliedDDL, mustRepair := false, false, false
+	var markedAtStart int64
 	pause := retry.Pauses()
 	for pass := 1; ; pass++ {
 		found, err := m.readCatalog(ctx)
 		if err != nil {
 			return fmt.Errorf("read schema: %w", err)
 		}
-		if pass == 1 { // later the mark may be this process's own, and says nothing of the rows
-			marked = found.markedVersion()
+		// A dump of the schema has its version only in the name of an index, the mark. After the first pass, the mark may be
+		// one that this call has created, which says nothing about the rows.
+		if pass == 1 {
+			markedAtStart = found.markedVersion()
 		}
 		isUnrecorded := found.version == 0
 		if isUnrecorded {
-			found.version = marked
+			found.version = markedAtStart
 		}
-		older := found.version < Version
+		isOlder := found.version < Version
 		m.Searches = found.searches()
 		m.citus = found.citus
 		m.HasKeys = found.has[declared.Keys.List]
 		m.rewrites = found.rewrites(m.dialect())
-		repair = repair || isUnrecorded || found.needsRepair()
-		ddl := found.changes(m.Engine.Traits(), older && !defined)
+		mustRepair = mustRepair || isUnrecorded || found.needsRepair()
+		ddl := found.changes(m.Engine.Traits(), isOlder && !hasAppliedDDL)
+		isUpToDate := len(ddl) == 0 && !hasTriedDDL && !isUnrecorded && !found.has[upgradeMarker]
 		switch {
 		case found.version > Version:
 			return fmt.Errorf("%w: version %d was made by a newer release, this one knows up to %d", engine.ErrSchema, found.version, Version)
@@ -79,22 +82,22 @@ func (m *Migrator) Ensure(ctx context.Context) error {
 				" otherwise, if the database is the right one, %s", engine.ErrSchema, migration.Hint)
 		case m.MustExist && found.version == 0:
 			return fmt.Errorf("%w: the database has no executions of Quorate; if it is the right one, %s", engine.ErrSchema, migration.Hint)
-		case m.MustExist && (len(found.missing) > 0 || older):
+		case m.MustExist && (len(found.missing) > 0 || isOlder):
 			return fmt.Errorf("%w: an earlier version of Quorate created the tables, and they have not been upgraded: %s", engine.ErrSchema, migration.Hint)
 		case m.MustExist && found.has[movedFunctions]:
 			return fmt.Errorf("%w: %s", errMoved, migration.Hint)
-		case m.MustExist, len(ddl) == 0 && !tried && !isUnrecorded && !found.has[upgradeMarker]:
+		case m.MustExist, isUpToDate:
 			return nil
 		case len(ddl) == 0:
-			if err := m.recordVersion(ctx, found, repair); err != nil || !found.has[upgradeMarker] {
+			if err := m.recordVersion(ctx, found, mustRepair); err != nil || !found.has[upgradeMarker] {
 				return err
 			}
 			return m.finishUpgrade(ctx)
-		case pass > passes:
+		case pass > maxPasses:
 			return fmt.Errorf("create schema: %w: a schema change is still missing after its statement ran; check for a conflicting object or a concurrent migration: %.80s", engine.ErrSchema, ddl[0])
 		}
-		tried = true
-		if older && found.has[jobrows.ViewName] {
+		hasTriedDDL = true
+		if isOlder && found.has[jobrows.ViewName] {
 			if ddl, err = migration.KeepViewTriggers(ctx, m.Engine, ddl, viewNames); err != nil {
 				return err
 			}
@@ -103,11 +106,13 @@ func (m *Migrator) Ensure(ctx context.Context) error {
 		err = m.Engine.Define(ctx, ddl)
 		switch {
 		case err == nil:
-			defined = true
+			hasAppliedDDL = true
 			m.Log.Debug("quorate: schema created or completed", "engine", m.Engine.Traits().Name, "statements", len(ddl))
-		case errors.Is(err, engine.ErrUnauthorized) && found.has[movedFunctions] && !older:
+		case errors.Is(err, engine.ErrUnauthorized) && found.has[movedFunctions] && !isOlder:
 			return fmt.Errorf("%w: %s: %w", errMoved, migration.Hint, err)
-		case pass == passes,
+		// A refused statement may have raced with another process, and an unknown outcome may have been a success. The next
+		// pass shows that, so both are retried, unless a privilege is missing.
+		case pass == maxPasses,
 			errors.Is(err, engine.ErrUnauthorized),
 			!errors.As(err, &refused) && engine.OutcomeOf(err) == engine.NotApplied,
 			!retry.Sleep(ctx, pause.NextBackOff()):

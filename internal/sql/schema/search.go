@@ -105,7 +105,7 @@ func (m *Migrator) leavesSearchIndexes(ctx context.Context, c catalog) (bool, er
 	return err == nil && results[0].Len() > 0, err
 }
 
-// buildSearchIndexes makes those that are missing or invalid.
+// buildSearchIndexes builds the search indexes that are missing or invalid, one at a time. It waits while another process builds one.
 func (m *Migrator) buildSearchIndexes(ctx context.Context) error {
 	const attempts = 8
 	for tried := 0; ; {
@@ -114,7 +114,8 @@ func (m *Migrator) buildSearchIndexes(ctx context.Context) error {
 			return err
 		}
 		all := searchIndexes(m.dialect())
-		ddl, err := m.planBuild(ctx, all[slices.IndexFunc(all, func(o object) bool { return !found.hasValid(o.name) })])
+		firstMissing := all[slices.IndexFunc(all, func(o object) bool { return !found.hasValid(o.name) })]
+		ddl, err := m.planBuild(ctx, firstMissing)
 		if err != nil {
 			return err
 		}
@@ -123,7 +124,7 @@ func (m *Migrator) buildSearchIndexes(ctx context.Context) error {
 			if tried > attempts {
 				return fmt.Errorf("%w: a schema change is still missing after its statement ran; check for a conflicting object or a concurrent migration: %.80s", engine.ErrSchema, ddl)
 			}
-			// Two builds that begin together wait for each other, until the server ends one.
+			// Two builds that begin together deadlock, until the server aborts one. So ErrLocked is retried after a random pause.
 			if err = m.Engine.Define(ctx, []string{ddl}); err == nil {
 				continue
 			} else if tried == attempts || !errors.Is(err, engine.ErrLocked) {
@@ -136,12 +137,14 @@ func (m *Migrator) buildSearchIndexes(ctx context.Context) error {
 	}
 }
 
-// planBuild returns the next statement on the way to an index, or "" while another process builds one.
+// planBuild returns the statement that creates an index, or that first drops an invalid one of its name. It returns ""
+// while another process builds an index of the inbox.
 func (m *Migrator) planBuild(ctx context.Context, index object) (string, error) {
 	if m.dialect() != engine.PostgreSQL {
 		return index.ddl, nil
 	}
-	// The statement names the schema, since behind a pooler the search_path holds only within a transaction.
+	// The query returns the inbox's schema and whether the index is invalid, or no row during a build. The returned statement
+	// must name the schema: it runs outside a transaction, where a pooler does not keep the search_path.
 	results, err := m.Query(ctx, engine.Linearizable, []engine.Statement{{SQL: `SELECT relnamespace::regnamespace::text AS schema,` +
 		`(SELECT count(*) FROM pg_index WHERE indexrelid=to_regclass('` + index.name + `') AND NOT indisvalid) AS invalid FROM pg_class c` +
 		` WHERE oid='quorate_inbox'::regclass AND NOT EXISTS(SELECT 1 FROM pg_stat_progress_create_index WHERE relid=c.oid AND datname=current_database())`}})
@@ -149,8 +152,8 @@ func (m *Migrator) planBuild(ctx context.Context, index object) (string, error) 
 		return "", err
 	}
 	row := query.FirstOf(results[0])
-	schema := row.Text(0)
-	if row.Int(1) > 0 { // left by a build that was interrupted
+	schema, isInvalid := row.Text(0), row.Int(1) > 0
+	if isInvalid { // left by a build that was interrupted
 		return `DROP INDEX CONCURRENTLY IF EXISTS ` + schema + `.` + index.name, nil
 	}
 	return strings.NewReplacer("CREATE INDEX ", "CREATE INDEX CONCURRENTLY ", " ON ", " ON "+schema+".").Replace(index.ddl), nil

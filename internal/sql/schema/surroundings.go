@@ -16,7 +16,8 @@ func (m *Migrator) Warn(ctx context.Context) {
 	m.reportSurroundings(ctx)
 }
 
-// reportSurroundings warns of what is seldom meant. It refuses nothing, since a right program may have each of these.
+// reportSurroundings warns of privileges that look wrong, and of Quorate's tables in other schemas. These are not errors,
+// since each may be intended.
 func (m *Migrator) reportSurroundings(ctx context.Context) {
 	found, err := migration.LookAround(ctx, m.Engine)
 	if err != nil && ctx.Err() == nil {

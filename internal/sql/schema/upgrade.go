@@ -52,18 +52,19 @@ func (c catalog) changes(traits engine.Traits, upgrade bool) []string {
 	if upgrade && c.version > 0 && c.version < repairedVersion {
 		ddl = append(ddl, `CREATE TABLE IF NOT EXISTS `+upgradeMarker+`(id INTEGER)`)
 	}
-	stamps := nature.IsEmbedded(traits)
+	needsStampTrigger := nature.IsEmbedded(traits)
 	objects := schemaOf(traits.Dialect)
-	if stamps {
+	if needsStampTrigger {
 		objects = append(slices.Clone(objects), stampTrigger)
 	} else if c.has[stampTrigger.name] { // a file was loaded into a cluster
 		ddl = append(ddl, `DROP TRIGGER IF EXISTS `+stampTrigger.name)
 	}
-	joinsTables := traits.Dialect == engine.PostgreSQL && c.has["quorate_inbox"]
+	// New objects must go into the schema of the existing tables, which need not be the first on the search_path.
+	extendsPostgresSchema := traits.Dialect == engine.PostgreSQL && c.has["quorate_inbox"]
 	var added []string
 	for _, o := range objects {
 		switch {
-		case c.lacks(o) && joinsTables && o.standsAlone():
+		case c.lacks(o) && extendsPostgresSchema && o.standsAlone():
 			ddl = append(ddl, inPlace(o))
 			added = append(added, o.name)
 		case c.lacks(o):
@@ -92,16 +93,18 @@ const (
 	isMisread = ` NOT BETWEEN 100000000000000 AND 100000000000000000`
 )
 
-// repairs returns the statements that bring rows up to date which were written before the
-// triggers of this version were there.
+// repairs returns the statements that update the rows which were written without this version's triggers. relist makes the
+// triggers compute a row's list columns again, including each time that the statement resets to 0.
+//
+// The statements do nothing if another process has recorded this version meanwhile.
 func (m *Migrator) repairs(found catalog) []engine.Statement {
-	unless := engine.Int(Version)
+	skipFromVersion := engine.Int(Version)
 	if found.version == Version {
-		unless = engine.Int(math.MaxInt64) // something was missing
+		skipFromVersion = engine.Int(math.MaxInt64) // The version is on record already, so it cannot show that the rows are repaired.
 	}
 	var stmts []engine.Statement
 	add := func(sql string, args ...engine.Value) {
-		stmts = append(stmts, engine.Statement{SQL: sql + unlessRecorded, Args: append([]engine.Value{unless}, args...)})
+		stmts = append(stmts, engine.Statement{SQL: sql + unlessRecorded, Args: append([]engine.Value{skipFromVersion}, args...)})
 	}
 	if found.version >= 4 {
 		add(relist + `,quorate_moved=0 WHERE quorate_listed<>version`)
@@ -119,12 +122,13 @@ func (m *Migrator) repairs(found catalog) []engine.Statement {
 			add(relist + `,quorate_moved=CASE WHEN quorate_list='' OR rtrim(quorate_list,'+')=quorate_json(data,'status') THEN quorate_moved ELSE 0 END WHERE true`)
 		}
 	}
-	const foreign = `slot<0 AND parked=0 AND due NOT IN (1,2)`
+	// Events that another program has inserted have no slot yet. Quorate itself sets due to 1 (urgent) or 2 (delegated).
+	const isForeignEventRow = `slot<0 AND parked=0 AND due NOT IN (1,2)`
 	if m.dialect() == engine.SQLite {
-		add(convertEvents + foreign)
+		add(convertEvents + isForeignEventRow)
 	}
-	add(parkEvents + foreign)
-	add(`UPDATE quorate_inbox SET arrived=?2 WHERE arrived=0 AND `+foreign, engine.Int(clock.Now(m.Engine).UnixMilli()))
+	add(parkEvents + isForeignEventRow)
+	add(`UPDATE quorate_inbox SET arrived=?2 WHERE arrived=0 AND `+isForeignEventRow, engine.Int(clock.Now(m.Engine).UnixMilli()))
 	return stmts
 }
 
@@ -146,7 +150,8 @@ func (m *Migrator) recordVersion(ctx context.Context, found catalog, repair bool
 		if err == nil {
 			return nil
 		}
-		if engine.OutcomeOf(err) == engine.NotApplied && !errors.Is(err, engine.ErrLocked) || !retry.Sleep(ctx, pause.NextBackOff()) {
+		isFinal := engine.OutcomeOf(err) == engine.NotApplied && !errors.Is(err, engine.ErrLocked)
+		if isFinal || !retry.Sleep(ctx, pause.NextBackOff()) {
 			return fmt.Errorf("record schema version: %w", needsMigration(err))
 		}
 	}

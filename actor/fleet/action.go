@@ -266,7 +266,8 @@ func endQueued(ctx context.Context, a Action, q *queued.Execution, operator cont
 	if err := operator.CancelQueued(ctx, q); err != nil {
 		return err
 	}
-	_ = operator.CancelIfPaused(overtime.Without(ctx), q.First.DefinitionID, q.First.ExecutionID) // after an error, the request still holds
+	// The error is ignored, because the request to cancel is already stored and will be carried out later.
+	_ = operator.CancelIfPaused(overtime.Without(ctx), q.First.DefinitionID, q.First.ExecutionID)
 	return nil
 }
 

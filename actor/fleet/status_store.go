@@ -161,7 +161,8 @@ func (f *Fleet) inspectTimers(ctx context.Context, in *Inspection) (doubt string
 	return "", f.inspectTimerErrors(ctx, in)
 }
 
-// inspectTimerErrors fills in the errors of the timers, which must be sorted. It reads nothing unless one is overdue.
+// inspectTimerErrors sets the Error of each overdue timer to the latest error of its queue, which is shared by all timers
+// with the same definition and name. in.Timers must be sorted by FireAt. It reads nothing unless a timer is overdue.
 func (f *Fleet) inspectTimerErrors(ctx context.Context, in *Inspection) error {
 	now := time.Now()
 	if len(in.Timers) == 0 || in.Timers[0].FireAt.After(now) {

@@ -22,7 +22,7 @@ func (f *flags) setKey(text string) error {
 	return nil
 }
 
-// selectKey adds -key to the filters, which needs the declarations.
+// selectKey turns -key into a label filter. It is separate from setKey, because it reads the declared keys from the database.
 func (c *call) selectKey() error {
 	if !c.isGiven("key") {
 		return nil
@@ -63,7 +63,8 @@ func (c *call) idToShow() (string, error) {
 	return page.Items[0].ID, nil
 }
 
-// keysOf returns the values of a record's keys, as -key takes them, by the key's text. Bars separate those of a slice.
+// keysOf maps the name of each key of a record to its values, written as -key takes them. A key with a slice has one
+// entry for each element, and the entries are joined with " | ".
 func (c *call) keysOf(id string) (map[string]string, error) {
 	ready, err := oncall.ReadyKeys(c, c.Store().Sync().Engine())
 	if len(ready) == 0 || err != nil {

@@ -70,7 +70,7 @@ func (c *call) planKeys(ctx context.Context, eng engine.Engine) (plan keyPlan, _
 		}
 		plan.drop = append(plan.drop, field)
 	}
-	// Whatever the flags say, the keys that release 0.14 has declared are checked, since they may have missed some records.
+	// Keys declared by release 0.14 may have missed some records, so they are checked even if no flag names them.
 	for _, d := range declared {
 		if d.IsReady && !d.IsChecked && !slices.Contains(plan.drop, d.Field) {
 			plan.check = append(plan.check, keys.Request{Field: d.Field, IsUnique: d.IsUnique})
@@ -109,8 +109,8 @@ func (c *call) declareKeys(ctx context.Context, eng engine.Engine, requests []ke
 	return nil
 }
 
-// fieldToDeclare returns the field that a key's text means. It takes the kinds from an existing declaration, or else from
-// the text, or else from the stored records.
+// fieldToDeclare resolves the text of -index or -unique to a key. The kinds (value types) of the key's parts come from an
+// existing declaration, or else from the text, or else from the stored records.
 func (c *call) fieldToDeclare(ctx context.Context, s *store.Store, declared oncall.DeclaredKeys, text oncall.KeyText) (keys.Field, error) {
 	field, isDeclared, err := declared.Find(text)
 	if isDeclared || err != nil {

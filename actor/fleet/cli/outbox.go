@@ -58,7 +58,7 @@ func (c *call) messagesOf(id string, in *fleet.Inspection) []tables.OutboxMessag
 		return nil
 	}
 	messages, next, err := tables.Outbox{Store: c.Store().Sync()}.List(c, tables.OutboxQuery{Execution: id, Limit: most})
-	if err != nil { // The application's locks and privileges on its outbox must not hide the rest.
+	if err != nil { // The application may lock or restrict its outbox. The rest of the inspection is still shown.
 		c.note("The outbox cannot be read: %s", errorLine(err.Error(), 200))
 	}
 	if next > 0 {

@@ -49,7 +49,7 @@ func (h *Handler) failed(ctx context.Context, census joblist.CountsByDefinition,
 	return groups, err
 }
 
-// byPattern adds up the failures of each definition by the rows of their errors, the most frequent first.
+// byPattern groups failures by definition and error pattern (see [errortext.Patterns]), the largest group first.
 func byPattern(failures []failing) (groups []failing) {
 	texts := make([]string, len(failures))
 	for i, f := range failures {

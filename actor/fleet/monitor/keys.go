@@ -22,7 +22,8 @@ func addressOf(f oncall.KeyFilter) url.Values {
 
 func linkToRecords(f oncall.KeyFilter) template.URL { return template.URL("?" + addressOf(f).Encode()) }
 
-// encodeKeys turns the keys among the labels of an address into those of a query.
+// encodeKeys rewrites, in place, each label that filters by a key, from its form in a URL to the form that a
+// [store.ListQuery] takes. It refuses a key whose fields are hidden from the user.
 func (r *request) encodeKeys(labels []store.Label) error {
 	for i, label := range labels {
 		name, isKey := strings.CutPrefix(label.Name, keys.LabelPrefix)
@@ -50,7 +51,8 @@ func (r *request) maySelectBy(f oncall.KeyFilter) bool {
 	return showsKey(f.Field, example, r.h.data(r.Request, f.Field.Definition, example))
 }
 
-// showsKey reports whether the part of a context that is shown has all the values of a key.
+// showsKey reports whether the user can see all values of the key f. context is a record's stored JSON, and shown is the
+// part of that JSON that the user may see.
 func showsKey(f keys.Field, context, shown string) bool {
 	if shown == context {
 		return true
@@ -59,12 +61,12 @@ func showsKey(f keys.Field, context, shown string) bool {
 	if err != nil {
 		return false
 	}
-	if f.Form() == keys.Plain { // It prefers the member with exactly its name, whereas a sorted key ignores case.
+	if f.Form() == keys.Plain { // A plain key prefers the JSON member with exactly its name, whereas the parts below ignore case.
 		storedKey, _ := f.In(context)
 		shownKey, _ := f.In(object.Raw())
 		return slices.Equal(shownKey, storedKey)
 	}
-	spec, _ := f.Spec() // A field without one has no keys.
+	spec, _ := f.Spec() // If this fails, no record has such a key, so there is nothing to hide.
 	isHidden := func(p keys.Part) bool {
 		return p.In(object.Raw()) == "null" || !slices.Equal(p.TextsIn(object.Raw()), p.TextsIn(context))
 	}
@@ -83,7 +85,8 @@ type linkedText struct {
 	Link template.URL // may be empty
 }
 
-// keysOf returns those keys of a record that the shown part of its context has.
+// keysOf returns the keys of x whose values are all in shown, the part of its context that the user may see. Where
+// possible, a value links to the records whose key matches up to and including that value.
 func (r *request) keysOf(x *store.Execution, shown string) (all []shownKey, _ error) {
 	ready, err := oncall.ReadyKeys(r.Context(), r.h.fleet.Store().Sync().Engine())
 	for _, key := range ready.In(x) {
@@ -159,7 +162,7 @@ func (r *request) filtersFor(text string) ([]oncall.KeyFilter, error) {
 	return filters[:min(len(filters), maxKeyLookups)], nil
 }
 
-// filtersByFirstValue returns a filter for each key, the unique ones first.
+// filtersByFirstValue returns, for each key, a filter that matches value in the key's first field. Unique keys come first.
 func filtersByFirstValue(ready oncall.DeclaredKeys, value string) []oncall.KeyFilter {
 	var unique, others []oncall.KeyFilter
 	for _, d := range ready {

@@ -21,7 +21,7 @@ func (r *request) readRecord(v *one) error {
 		return err
 	}
 	v.IsRecord = phase != "" // Only an unfinished record that no worker handles has a phase here.
-	// The application's locks and privileges on its outbox must not hide the rest of the page.
+	// The application may lock or restrict its outbox. The rest of the page is still shown.
 	if v.Messages, err = r.readMessages(tables.OutboxQuery{Execution: v.ID, Limit: pageSize}); err != nil {
 		r.Hints = append(r.Hints, hint{Text: "The outbox cannot be read: " + errortext.Brief(err.Error())})
 	}

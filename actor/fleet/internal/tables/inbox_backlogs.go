@@ -47,9 +47,9 @@ func definitionsIn(source string) engine.Statement {
 func (t Inbox) Backlogs(ctx context.Context, log *slog.Logger) ([]store.Backlog, error) {
 	now := engine.Int(clock.Now(t.Store.Engine()).UnixMilli())
 	until := engine.Text(inboxrow.Until(clock.Now(t.Store.Engine())))
-	others, mostLasting := engine.Int(maxCounted+1), engine.Int(maxLasting+1)
+	overdueLimit, lastingLimit := engine.Int(maxCounted+1), engine.Int(maxLasting+1)
 	all := make(map[string]*store.Backlog)
-	urgent := make(map[string]int64) // the first event of those that go before all others
+	urgent := make(map[string]int64) // by definition, the sequence number of the first urgent or delegated event
 	of := func(name string) *store.Backlog {
 		if all[name] == nil {
 			all[name] = &store.Backlog{DefinitionID: name}
@@ -59,38 +59,42 @@ func (t Inbox) Backlogs(ctx context.Context, log *slog.Logger) ([]store.Backlog,
 	res, err := t.query(ctx, []engine.Statement{
 		definitionsIn("executions n WHERE true"),
 		definitionsOfDue,
-		{Name: "overdue events", SQL: t.overdueEvents(), Args: []engine.Value{now, until, others}},
-		{Name: "delayed events", SQL: delayedEvents, Args: []engine.Value{now, mostLasting}},
-		{Name: "parked events", SQL: parkedEvents, Args: []engine.Value{mostLasting}},
+		{Name: "overdue events", SQL: t.overdueEvents(), Args: []engine.Value{now, until, overdueLimit}},
+		{Name: "delayed events", SQL: delayedEvents, Args: []engine.Value{now, lastingLimit}},
+		{Name: "parked events", SQL: parkedEvents, Args: []engine.Value{lastingLimit}},
 	})
 	if err != nil {
 		return nil, fmt.Errorf("look at the inbox: %w", err)
 	}
-	for _, row := range query.RowsOf(res[:2]...) {
-		of(row.Text(0))
+	definitions, groups, delayedAndParked := query.RowsOf(res[:2]...), query.RowsOf(res[2]), res[3:]
+	for _, row := range definitions {
+		of(row.Text(0)) // creates the backlog
 	}
-	overdue, groups := 0, query.RowsOf(res[2])
+	overdue := 0
 	for _, row := range groups {
 		overdue += intOf(row.At(1))
 	}
 	if overdue > maxCounted && hidden.Of(t.Store).Searches().ByDefinition {
-		own, err := t.overdueOfEach(ctx, now, until, others)
+		own, err := t.overdueOfEach(ctx, now, until, overdueLimit)
 		if err != nil {
 			return nil, fmt.Errorf("look at the inbox: %w", err)
 		}
 		groups = append(groups, own...)
 	}
-	for _, row := range groups { // two of one definition may have counted the same events
+	// A definition may have a row from each of the two queries. Both may count the same events, so the larger count is used.
+	for _, row := range groups {
 		b, n, held, retrying := of(row.Text(0)), intOf(row.At(1)), intOf(row.At(2)), intOf(row.At(3))
 		b.Due.N, b.Retrying.N, b.Delayed.N = max(b.Due.N, n-held), max(b.Retrying.N, retrying), max(b.Delayed.N, held-retrying)
-		if b.DueSince.IsZero() { // the first has the older events
+		if b.DueSince.IsZero() { // A definition's first row has the older events.
 			b.DueSince = inboxrow.Time(row.At(4))
 		}
 		urgent[b.DefinitionID] = cmp.Or(urgent[b.DefinitionID], row.Int(5))
 	}
-	for i, count := range []func(*store.Backlog) *store.Count{func(b *store.Backlog) *store.Count { return &b.Delayed }, func(b *store.Backlog) *store.Count { return &b.Parked }} {
+	delayedOf := func(b *store.Backlog) *store.Count { return &b.Delayed }
+	parkedOf := func(b *store.Backlog) *store.Count { return &b.Parked }
+	for i, count := range []func(*store.Backlog) *store.Count{delayedOf, parkedOf} {
 		total := 0
-		for _, row := range query.RowsOf(res[3+i]) {
+		for _, row := range query.RowsOf(delayedAndParked[i]) {
 			n := intOf(row.At(1))
 			total += n
 			count(of(row.Text(0))).N += n
@@ -110,7 +114,7 @@ func (t Inbox) Backlogs(ctx context.Context, log *slog.Logger) ([]store.Backlog,
 	if len(out) == 0 {
 		return nil, nil
 	}
-	if err := t.prompt(ctx, log, out, urgent, now, until); err != nil {
+	if err := t.addPromptEvents(ctx, log, out, urgent, now, until); err != nil {
 		return nil, err
 	}
 	if err := t.countTimers(ctx, out); err != nil {
@@ -128,8 +132,8 @@ func (t Inbox) Backlogs(ctx context.Context, log *slog.Logger) ([]store.Backlog,
 		return nil, err
 	}
 	for i := range out {
-		of := counts[len(statuses)*i:]
-		out[i].Running, out[i].Suspended, out[i].Failed = of[0], of[1], of[2]
+		byStatus := counts[len(statuses)*i:]
+		out[i].Running, out[i].Suspended, out[i].Failed = byStatus[0], byStatus[1], byStatus[2]
 	}
 	return out, nil
 }
@@ -137,12 +141,14 @@ func (t Inbox) Backlogs(ctx context.Context, log *slog.Logger) ([]store.Backlog,
 // maxLasting is how many delayed events of all definitions are looked at, and how many parked ones.
 const maxLasting = 10_000
 
-// countTimers looks for the delayed events of definitions whose count may have been crowded out by those of others.
-// No index has them by definition, so it asks for those of some running executions.
+// countTimers raises the Delayed count of each definition that may be undercounted because other definitions' events
+// used up [maxLasting]. No index has timers by definition, so it counts the delayed events of a sample of the
+// definition's running executions, at most 5 for each.
 func (t Inbox) countTimers(ctx context.Context, all []store.Backlog) error {
 	const (
-		asked = 200
-		// Each list is read by itself. For both at once, PostgreSQL would sort all running executions.
+		sampleSize = 200
+		// ?1 is the time, ?2 the definition and ?3 sampleSize. The +0 and ||'' keep the planner on the index by execution.
+		// Roots and children are read separately. For both at once, PostgreSQL would sort all running executions.
 		roots    = `SELECT id FROM executions WHERE definition_id=?2 AND quorate_list='RUNNING' ORDER BY quorate_moved LIMIT ?3`
 		children = `SELECT id FROM executions WHERE definition_id=?2 AND quorate_list='RUNNING+' ORDER BY quorate_moved LIMIT ?3`
 		running  = `SELECT id FROM (` + roots + `) r UNION ALL SELECT id FROM (` + children + `) c LIMIT ?3`
@@ -153,10 +159,10 @@ func (t Inbox) countTimers(ctx context.Context, all []store.Backlog) error {
 	var stmts []engine.Statement
 	var counts []*store.Count
 	for i := range all {
-		if b := &all[i]; b.Delayed.More && b.Delayed.N < asked {
+		if b := &all[i]; b.Delayed.More && b.Delayed.N < sampleSize {
 			counts = append(counts, &b.Delayed)
 			stmts = append(stmts, engine.Statement{Name: "timers", SQL: `SELECT CAST(n AS BIGINT) AS n FROM (` + sql + `) c`,
-				Args: []engine.Value{engine.Int(clock.Now(t.Store.Engine()).UnixMilli()), engine.Text(b.DefinitionID), engine.Int(asked)}})
+				Args: []engine.Value{engine.Int(clock.Now(t.Store.Engine()).UnixMilli()), engine.Text(b.DefinitionID), engine.Int(sampleSize)}})
 		}
 	}
 	if len(stmts) == 0 {

@@ -76,14 +76,15 @@ func (t Inbox) StuckEvents(ctx context.Context, q FailedQuery) ([]FailedGroup, b
 
 const isRetried = `retry_at>0 AND ` + hasFailed
 
-// failedEvents takes the condition by which it finds events among those that are due.
+// failedEvents implements FailedEvents and StuckEvents. condition is the SQL that tells whether a due event counts as
+// retrying. It is used only if q.Retrying is set.
 func (t Inbox) failedEvents(ctx context.Context, q FailedQuery, condition string) (groups []FailedGroup, more bool, err error) {
 	if err := errors.Join(t.checkFilter("DefinitionID", q.DefinitionID), t.checkFilter("ExecutionID", q.ExecutionID)); err != nil {
 		return nil, false, err
 	}
 	limit := cmp.Or(max(q.Limit, 0), 10_000)
 	parked := `parked=1`
-	if q.ExecutionID != "" { // by the index of executions, and not by that of all parked events
+	if q.ExecutionID != "" { // Use the index by execution. The +0 rules out the index of all parked events.
 		parked = lasting + ` AND parked+0=1`
 	}
 	stmts := []engine.Statement{t.failed(q, `quorate_inbox`+query.NoSortOn(t.Store.Traits().Dialect)+` WHERE `+parked, limit)}
@@ -122,7 +123,7 @@ func (t Inbox) failedEvents(ctx context.Context, q FailedQuery, condition string
 			patterns[text] = errortext.Literal(text)
 		}
 	}
-	at := make(map[[2]string]int)
+	at := make(map[[2]string]int) // the index in groups, by definition and pattern
 	for _, e := range found {
 		pattern := patterns[e.error]
 		key := [2]string{e.definition, pattern}
@@ -182,7 +183,8 @@ const (
 	errorLinePostgres    = `rtrim(split_part(` + trimmedErrorPostgres + `,chr(10),1),' '||chr(9)||chr(13))`
 )
 
-// failed selects the latest events of those in from.
+// failed returns the statement for the latest limit+1 events in from that pass q's definition, execution and exact error.
+// from is a table or subquery with a WHERE clause, and args are its parameters. [appendFailed] decodes the rows.
 func (t Inbox) failed(q FailedQuery, from string, limit int, args ...engine.Value) engine.Statement {
 	if q.DefinitionID != "" {
 		from, args = from+` AND definition_id=?`, append(args, engine.Text(q.DefinitionID))
@@ -190,15 +192,15 @@ func (t Inbox) failed(q FailedQuery, from string, limit int, args ...engine.Valu
 	order := `seq`
 	if q.ExecutionID != "" {
 		from, args = from+` AND execution_id=?`, append(args, engine.Text(q.ExecutionID))
-		order = `seq+0` // or the primary key may be read for its order
+		order = `seq+0` // Without the +0, the planner may scan the primary key for its order.
 	}
-	// Most have failed for few reasons, so a row for each text is much less to read.
+	// Many events share an error, so the statement returns one row for each error, with a list of sequence numbers.
 	list, text, line := `group_concat(seq)`, trimmedError, errorLine
 	if t.Store.Traits().Dialect == engine.PostgreSQL {
 		list, text, line = `string_agg(seq::text,',')`, trimmedErrorPostgres, errorLinePostgres
 	}
 	if q.Exact && q.Error != "" {
-		// The dash keeps rqlite from taking the parameter for a blob.
+		// query.Bound prepends a dash, so that rqlite does not take the text for a blob. The columns need the same dash.
 		from += ` AND ? IN ('-'||` + text + `,'-'||` + line + `)`
 		args = append(args, query.Bound(strings.Trim(q.Error, errortext.Blank)))
 	}
@@ -210,8 +212,9 @@ func (t Inbox) failed(q FailedQuery, from string, limit int, args ...engine.Valu
 		SQL: `SELECT ` + list + ` AS seqs,definition_id AS definition,error AS error,id AS id FROM (SELECT seq,definition_id,` + id + ` AS id,` + text + ` AS error FROM ` + from + ` ORDER BY ` + order + ` DESC LIMIT ?) q GROUP BY definition_id,error,id`}
 }
 
-// retrying selects the events that are tried again. No index has these alone, so it goes through
-// those that are due, and not through the timers, which may be a million.
+// retrying returns the statements that find the due events that satisfy condition: one for the delayed events whose time
+// has come, and one for each definition's undelayed events. No index has only the retrying events, so each statement
+// examines the first limit due events. None scans the future timers, of which there may be a million.
 func (t Inbox) retrying(ctx context.Context, q FailedQuery, condition string, limit int) ([]engine.Statement, error) {
 	definitions := []string{q.DefinitionID}
 	if q.DefinitionID == "" {
@@ -229,7 +232,8 @@ func (t Inbox) retrying(ctx context.Context, q FailedQuery, condition string, li
 	stmts := []engine.Statement{t.failed(q, columns+`due>0 AND parked=0 AND due<=? ORDER BY due,seq LIMIT ?) q WHERE `+condition, limit,
 		engine.Int(clock.Now(t.Store.Engine()).UnixMilli()), most)}
 	for _, name := range definitions {
-		// With = the primary key would give that order too, and PostgreSQL may take it through all timers.
+		// IN (?,?) names the definition twice on purpose. With =, the primary key would satisfy the ORDER BY too, and
+		// PostgreSQL might scan it through all timers.
 		stmts = append(stmts, t.failed(q, columns+`definition_id IN (?,?) AND due=0 AND parked=0 ORDER BY definition_id,seq LIMIT ?) q WHERE `+condition, limit,
 			engine.Text(name), engine.Text(name), most))
 	}

@@ -20,12 +20,13 @@ import (
 // This file finds the oldest event of a definition that nothing holds back, which tells how late the definition is.
 // In its statements ?1 is the time in milliseconds, and ?2 is [inboxrow.Until] of the same time.
 
-// isFree selects the events q that could be handled now. They wait neither for another attempt nor for an execution
-// that is suspended, and no note vouches for a handler that runs.
+// isFree returns the SQL condition that the event q could be handled now: it waits neither for a retry nor for a suspended
+// execution, and its row has no current note that a handler is running within its timeout.
 func (t Inbox) isFree() string {
 	const (
 		isSuspended = `coalesce((SELECT e.definition_id=q.definition_id AND e.quorate_list IN ('SUSPENDED','SUSPENDED+') FROM executions e WHERE e.id=q.execution_id),false)`
-		// Events that are due at the times 1 and 2 go before a retrying one. If that one is late, it says so itself.
+		// An event also waits behind a retrying event h of its execution, unless it is urgent (due=1) or delegated (due=2).
+		// If h is late, h itself counts as free, so the delay is still reported.
 		isBehindRetry = `q.retry_at=0 AND q.due NOT IN (1,2) AND EXISTS(SELECT 1 FROM quorate_inbox h WHERE h.execution_id=q.execution_id AND ` +
 			jobrows.Tried + ` AND h.definition_id||''=q.definition_id LIMIT 1 OFFSET 0)`
 	)
@@ -51,8 +52,8 @@ func (t Inbox) countOverdue(which string) string {
 		` WHERE ` + which + ` LIMIT ?3) q GROUP BY q.definition_id`
 }
 
-// overdueOfEach returns rows like those of [Inbox.overdueEvents] for the first events of each definition, which those
-// of others cannot crowd out. They lack the timers, since no index has these by definition.
+// overdueOfEach returns the same columns as [Inbox.overdueEvents], but applies limit to each definition separately, so
+// that one large backlog cannot hide the others. It leaves out timers, because no index has them by definition.
 func (t Inbox) overdueOfEach(ctx context.Context, now, until, limit engine.Value) ([]query.Row, error) {
 	res, err := t.query(ctx, []engine.Statement{definitionsIn(`quorate_inbox n WHERE ` + jobrows.Delayed)})
 	if err != nil {
@@ -93,8 +94,9 @@ func (t Inbox) oldestFree(now, until engine.Value, definition string, behind, li
 	return engine.Statement{Name: "oldest event", SQL: sql, Args: args}
 }
 
-// prompt adds the events that were sent to be handled at once.
-func (t Inbox) prompt(ctx context.Context, log *slog.Logger, all []store.Backlog, urgent map[string]int64, now, until engine.Value) error {
+// addPromptEvents adds the events that were sent without a delay to the counts of each backlog, and updates its oldest due
+// event. urgent has the sequence number of each definition's first urgent or delegated event, which may be the oldest.
+func (t Inbox) addPromptEvents(ctx context.Context, log *slog.Logger, all []store.Backlog, urgent map[string]int64, now, until engine.Value) error {
 	var stmts []engine.Statement
 	for _, b := range all {
 		count := engine.Statement{Name: "due events", SQL: `SELECT count(*) AS n,` + heldEvents + `,max(q.seq) AS last` + t.promptEvents("?2", "0", "?3"),
@@ -108,15 +110,15 @@ func (t Inbox) prompt(ctx context.Context, log *slog.Logger, all []store.Backlog
 	for i := range all {
 		b, counts := &all[i], query.FirstOf(res[2*i])
 		n, held, retrying := intOf(counts.At(0)), intOf(counts.At(1)), intOf(counts.At(2))
-		more := n > maxCounted
+		lastCounted, more := counts.Int(3), n > maxCounted
 		b.Due = store.Count{N: min(b.Due.N+n-held, maxCounted), More: more || b.Due.More}
 		b.Retrying = store.Count{N: min(b.Retrying.N+retrying, maxCounted), More: more && retrying > 0}
 		b.Delayed.N = min(b.Delayed.N+held-retrying, maxCounted)
 
 		oldest := query.RowsOf(res[2*i+1])
-		foundOnlyUrgent := len(oldest) == 1 && oldest[0].Int(5) == urgent[b.DefinitionID]
+		foundOnlyUrgent := len(oldest) == 1 && oldest[0].Int(5) == urgent[b.DefinitionID] // Column 5 of dueColumns is seq.
 		if more && (len(oldest) == 0 || foundOnlyUrgent) {
-			sample, err := t.sampleFree(ctx, b.DefinitionID, counts.Int(3), now, until)
+			sample, err := t.sampleFree(ctx, b.DefinitionID, lastCounted, now, until)
 			if err != nil {
 				return fmt.Errorf("look at the inbox: %w", err)
 			}
@@ -129,9 +131,11 @@ func (t Inbox) prompt(ctx context.Context, log *slog.Logger, all []store.Backlog
 	return nil
 }
 
-// sampleFree looks for free events behind a number, up to which all are held back. There may be a million more of those,
-// as for endpoints that are down. Events that workers do not get to pile up at the end. So it looks at some places whose
-// distance from the end halves each time, and finds such a pile at about half of its age or more.
+// sampleFree looks for free events (see [Inbox.isFree]) after the sequence number behind, and returns rows of [dueColumns].
+//
+// All events up to behind are held back, and a million more may be, as when an endpoint is down, so a scan is too costly.
+// But free events that workers cannot keep up with collect at the end of the queue. So it samples places whose distance
+// from the end halves each time. The oldest free event that it finds has about half the age of that backlog, or more.
 func (t Inbox) sampleFree(ctx context.Context, definition string, behind int64, now, until engine.Value) ([]query.Row, error) {
 	const eventsAtAPlace = 50
 	lastEvent := `SELECT seq AS seq FROM quorate_inbox WHERE ` + plan.BehindInDefinition(t.Store.Traits().Dialect, "?1", "0") +
@@ -148,7 +152,7 @@ func (t Inbox) sampleFree(ctx context.Context, definition string, behind int64, 
 			break
 		}
 	}
-	if hidden.Of(t.Store).Searches().Jobs { // a handler that hangs is alone, and may be anywhere
+	if hidden.Of(t.Store).Searches().Jobs { // The samples would miss a single event whose handler hangs.
 		hung := `SELECT ` + dueColumns + ` FROM quorate_inbox q WHERE definition_id=? AND ` + jobrows.Noted(t.Store.Traits().Dialect) +
 			` AND ` + facts.SQLIsHung(t.Store.Traits().Dialect, "q") + ` LIMIT 1`
 		stmts = append(stmts, engine.Statement{Name: "oldest event", SQL: hung, Args: []engine.Value{engine.Text(definition)}})
@@ -157,11 +161,13 @@ func (t Inbox) sampleFree(ctx context.Context, definition string, behind int64, 
 	return query.RowsOf(res...), err
 }
 
-// noteDue makes the event in a row the oldest due event of a backlog, if it is.
+// noteDue records the event in row, which has [dueColumns], as b's oldest due event, unless b already has an older one.
+// On rqlite, if the event has no known time, it also writes arrival times for later calls: see [Inbox.stampArrivals].
 func (t Inbox) noteDue(ctx context.Context, log *slog.Logger, b *store.Backlog, row query.Row, now engine.Value) {
-	since := cmp.Or(inboxrow.Time(row.At(0)), inboxrow.Arrival(row.At(4)))
+	dueAt, event, execution, errorText, arrived := row.At(0), row.Text(1), row.Text(2), row.Text(3), row.At(4)
+	since := cmp.Or(inboxrow.Time(dueAt), inboxrow.Arrival(arrived))
 	var e store.Event
-	if since.IsZero() && e.UnmarshalJSON([]byte(row.Text(1))) == nil {
+	if since.IsZero() && e.UnmarshalJSON([]byte(event)) == nil {
 		since = e.CreatedTime
 	}
 	if since.IsZero() && nature.IsReplicated(t.Store.Traits()) {
@@ -169,7 +175,7 @@ func (t Inbox) noteDue(ctx context.Context, log *slog.Logger, b *store.Backlog, 
 	}
 	isOlder := !since.IsZero() && since.Before(b.DueSince)
 	if b.DueSince.IsZero() || isOlder {
-		b.DueSince, b.DueExecution, b.DueError = since, row.Text(2), row.Text(3)
+		b.DueSince, b.DueExecution, b.DueError = since, execution, errorText
 	}
 }
 

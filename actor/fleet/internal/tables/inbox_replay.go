@@ -13,7 +13,8 @@ import (
 )
 
 // Replay requeues parked events. A requeued event is handled before its execution's other waiting events, and keeps its id
-// and checkpoints. For the events in accepted, a subset of seqs, it records that the refused value may be used.
+// and checkpoints. accepted is the subset of seqs for which the operator accepts the stored value that the event's error
+// refused. Replay marks these errors with [record.AcceptedPrefix].
 //
 // Events that are missing or not parked are ignored, so Replay is safe to retry.
 func (t Inbox) Replay(ctx context.Context, seqs, accepted []int64) error {

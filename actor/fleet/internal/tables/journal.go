@@ -15,8 +15,9 @@ import (
 // journalPageRows is how many rows one request reads at most.
 const journalPageRows = 2000
 
-// ReadJournal returns the first n entries of a run, where n is at most [runlog.Header.Entries]. Some may be newer than x. If an entry
-// is missing or broken, it returns the entries before it and a [*store.InvalidDataError].
+// ReadJournal returns the first n entries of the run x, where n is at most [runlog.Header.Entries]. It prefers the entries
+// buffered in x, and reads the others from the table, where they may have changed since x was loaded. If an entry is
+// missing or broken, it returns the entries before it and a [*store.InvalidDataError].
 func ReadJournal(ctx context.Context, s *store.Store, x *store.Execution, n int) (entries []*runlog.Entry, err error) {
 	buffer, err := runlog.Buffered(x)
 	if err != nil {
@@ -50,7 +51,7 @@ func ReadJournal(ctx context.Context, s *store.Store, x *store.Execution, n int)
 		if err != nil {
 			return entries, broken(err)
 		}
-		e.Value = jsontext.AppendCompact(e.Value[:0], string(e.Value)) // anybody may have edited the row
+		e.Value = jsontext.AppendCompact(e.Value[:0], string(e.Value)) // A row edited by hand may have white space.
 		entries = append(entries, e)
 	}
 	return entries, nil

@@ -54,7 +54,8 @@ func keyChecks(ctx context.Context, eng engine.Engine) (rules []Check, _ error) 
 	return append(progressChecks(all), rules...), err
 }
 
-// progressChecks are the rules that the declarations have been carried out.
+// progressChecks returns the checks that every declared key is fully built, and has been checked. The violations are
+// counted here, so each check's SQL only selects a constant.
 func progressChecks(all []keys.Declaration) []Check {
 	var unfinished []string
 	unchecked := 0

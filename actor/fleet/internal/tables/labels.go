@@ -124,7 +124,7 @@ func (t Labels) RemoveChanged(ctx context.Context, changed []Changed) (removed i
 	return removed, err
 }
 
-// Expiries returns when those of some executions expire that have an expiry. It sends one request.
+// Expiries returns the expiry times of executions by id, and omits the executions that have none. It sends one request.
 func (t Labels) Expiries(ctx context.Context, ids []string) (map[string]time.Time, error) {
 	const sql = `SELECT execution_id,value FROM quorate_labels WHERE execution_id=? AND name='` + facts.LabelExpires + `'`
 	stmts := make([]engine.Statement, len(ids))

@@ -73,7 +73,8 @@ func (t Outbox) List(ctx context.Context, q OutboxQuery) (messages []OutboxMessa
 	return messages, next, nil
 }
 
-// listing returns the statement for one message more than q asks for.
+// listing returns the statement for up to q.Limit+1 messages, so that List can tell whether more follow. It picks the
+// sequence numbers first, and looks up the other columns only for those rows. [outboxMessageIn] decodes the result.
 func (t Outbox) listing(q OutboxQuery) engine.Statement {
 	d := t.Store.Traits().Dialect
 	sender := outboxrow.SQLSender(d, "event")
@@ -97,6 +98,7 @@ func (t Outbox) listing(q OutboxQuery) engine.Statement {
 	}
 }
 
+// outboxMessageIn decodes a row of [Outbox.listing].
 func outboxMessageIn(row query.Row) OutboxMessage {
 	m := OutboxMessage{
 		Seq:       row.Int(0),
@@ -127,7 +129,8 @@ func (t Outbox) Find(ctx context.Context, seq int64) (*OutboxMessage, error) {
 	return &messages[0], nil
 }
 
-// Discard deletes a message, and returns 1, or 0 if it was gone.
+// Discard deletes a message, and returns 1, or 0 if it was gone. It compares m.Mark too, because a failover or a restore
+// may have given the sequence number to another message.
 func (t Outbox) Discard(ctx context.Context, m *OutboxMessage) (int, error) {
 	ctx, cancel := context.WithTimeout(enginectx.ByIndex.Mark(ctx), t.Store.TimeLimit())
 	defer cancel()

@@ -44,7 +44,8 @@ func (t StoreQueues) byName(now time.Time) []engine.Statement {
 	return []engine.Statement{t.outboxQueues(), timerQueues(now), expiredQueue(now), polling.ReadReports()}
 }
 
-// queuesIn returns the queues in which rows wait, by table and name.
+// queuesIn decodes the results of [StoreQueues.byName] into the queues that have waiting rows, sorted by table,
+// definition and name.
 func queuesIn(results []engine.Result) []Queue {
 	queues := slices.Concat(
 		each(query.RowsOf(results[0]), outboxQueueIn),
@@ -59,8 +60,8 @@ func queuesIn(results []engine.Result) []Queue {
 	return queues
 }
 
-// withReport adds a loop's report to its queue. If that queue is not listed, a failure adds it, provided that its table has
-// more rows than were counted. Otherwise the report is outdated, because its rows have been handled since.
+// withReport merges a polling loop's report into its queue. If the queue is not listed, it is added only if the report has
+// a failure and the table has more rows than were counted. If all rows were counted, the failed row is gone by now.
 func withReport(queues []Queue, report polling.Report) []Queue {
 	hasFailed := !report.Failure.At.IsZero()
 	at := slices.IndexFunc(queues, func(q Queue) bool { return q.Queue == report.Queue })

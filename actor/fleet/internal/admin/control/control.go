@@ -94,7 +94,7 @@ func (o Operator) Resume(ctx context.Context, id string) error {
 
 // resume is Resume that reports whether it has lifted a suspension, retried a step, or sent the end of a child.
 func (o Operator) resume(ctx context.Context, id string) (hasChanged bool, _ error) {
-	// An execution that cannot be loaded here is left to change, which loads it again.
+	// An execution that cannot be loaded here is left to resumeByID, which loads it again.
 	if x, err := o.Store.Load(ctx, id).Await(ctx); err == nil {
 		switch target := o.targetOf(x); target.Verdict(lifecycle.Resume) {
 		case lifecycle.GoOn:

@@ -79,7 +79,8 @@ func (o Operator) RefusalsOfReplay(ctx context.Context, seqs []int64) (Refusals,
 	return refused, nil
 }
 
-// refuseStrays adds to refused the parked strays whose ids still have no execution that would handle them.
+// refuseStrays adds to refused each event that was parked for lack of an execution to handle it (a stray), if its id
+// still has none.
 func (o Operator) refuseStrays(ctx context.Context, parked []store.InboxEntry, refused Refusals) {
 	var strays []store.InboxEntry
 	for _, e := range parked {

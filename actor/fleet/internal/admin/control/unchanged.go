@@ -32,6 +32,7 @@ func (o Operator) ResumeIfHeld(ctx context.Context, id string) error {
 	if err != nil {
 		return err
 	}
+	// resume does not report that it has cut an event's backoff short. Without the index, a backoff cannot be ruled out.
 	mayEndBackoff := len(tried) > 0 || !hasIndex
 	hasChanged, err := o.resume(ctx, id)
 	if err != nil || hasChanged || mayEndBackoff {
@@ -42,9 +43,9 @@ func (o Operator) ResumeIfHeld(ctx context.Context, id string) error {
 
 // CheckRepeatedCancel returns [ErrUnchanged] if an earlier request to cancel covers all work at an id.
 func (o Operator) CheckRepeatedCancel(ctx context.Context, definition, id string) error {
-	x, _ := o.Store.Load(ctx, id).Await(ctx) // In doubt, the request is sent.
+	x, _ := o.Store.Load(ctx, id).Await(ctx) // An error is ignored: at worst, the caller sends a second request.
 	if o.FollowsAncestors && x != nil && x.ParentID != "" {
-		return nil
+		return nil // A waiting request may come from an ancestor that this same action has cancelled.
 	}
 	events := o.EventsOf(definition, id)
 	request, err := events.FindLasting(ctx, func(e *store.InboxEntry) bool {

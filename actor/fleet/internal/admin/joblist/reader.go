@@ -188,7 +188,8 @@ func (r *reader) findByIndex(ctx context.Context) (all tables.JobKeys, isAll boo
 	return all, false, err
 }
 
-// openUnindexedLabels adds the earlier and the parked jobs if the filter has labels, since theirs are in no index.
+// openUnindexedLabels adds scans of the earlier jobs and the parked jobs if the filter has labels, because no index has
+// the labels of these jobs.
 func (r *reader) openUnindexedLabels() {
 	if len(r.filter.Labels) == 0 || r.filter.namesIDs() {
 		return

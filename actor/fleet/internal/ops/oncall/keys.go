@@ -62,7 +62,7 @@ type Key struct {
 	Values []string
 }
 
-// In returns the keys of a record. A key with a slice comes once for each element.
+// In returns the keys of a record. A key with a slice field is returned once for each element.
 func (all DeclaredKeys) In(x *store.Execution) (found []Key) {
 	fields := all.Of(x.DefinitionID)
 	for _, f := range fields {

@@ -41,7 +41,8 @@ type KeyFilter struct {
 	Values string
 }
 
-// FilterBy returns the filter for some values of a key's first fields.
+// FilterBy returns the filter that selects records by the values of a key's leading fields. For a key with several fields,
+// the values are joined and quoted as in CSV. A key with one field takes its value unquoted.
 func FilterBy(f keys.Field, values ...string) KeyFilter {
 	if spec, _ := f.Spec(); len(spec) == 1 {
 		return KeyFilter{f, strings.Join(values, "")}

@@ -31,7 +31,7 @@ func StepRows(ctx context.Context, st *store.Store, s *fleet.Status) (rows []Ste
 	const mostSteps, mostRuns = 5, 1000
 	steps := s.FailingSteps.All()
 	steps = steps[:min(len(steps), mostSteps)]
-	hasSeveralErrors := func(step fleet.FailingStep) bool { return step.Filter != "" }
+	hasSeveralErrors := func(step fleet.FailingStep) bool { return step.Filter != "" } // Filter is their common pattern.
 	var runs []standing.Run
 	if slices.ContainsFunc(steps, hasSeveralErrors) {
 		runs, _, err = standing.HeldUp(ctx, st, []string{s.DefinitionID}, mostRuns)

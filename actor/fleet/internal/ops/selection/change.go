@@ -85,9 +85,11 @@ func Discarding(f *fleet.Fleet) Change[int64] {
 	})
 }
 
+// inTransactions applies change to the events in batches. It stops at the first error, and earlier batches stay applied.
 func inTransactions(change Change[int64]) Change[int64] {
+	const batchSize = 500
 	return func(ctx context.Context, seqs []int64) (total int, _ error) {
-		for part := range slices.Chunk(seqs, 500) {
+		for part := range slices.Chunk(seqs, batchSize) {
 			n, err := change(ctx, part)
 			total += n
 			if err != nil {

@@ -40,8 +40,10 @@ func TimesOf(ctx context.Context, f *fleet.Fleet, in *fleet.Inspection) (t Times
 	return t, err
 }
 
-// OwnLabels returns the labels to show for an inspection. ofID are all labels of its id. A finished job has only those that
-// it has set itself: see [joblist.Row.Labels]. An unfinished job has only those that it was parked with. Anything else has ofID.
+// OwnLabels returns the labels to show for an inspection, given ofID, all labels stored under its id.
+//   - For a finished job, own has the labels that the job set itself: see [joblist.Row.Labels].
+//   - For an unfinished job, parked has the labels that it was parked with.
+//   - For anything else, own is ofID.
 func OwnLabels(ctx context.Context, f *fleet.Fleet, in *fleet.Inspection, ofID map[string]string) (own, parked map[string]string, _ error) {
 	if in.Job == nil {
 		return ofID, nil, nil

@@ -137,8 +137,8 @@ func Groups(runs []Run) []Group {
 	return groupsBy(runs, func(text string) string { return patterns[text] })
 }
 
-// TextsOf divides a group whose errors differ in their variables. It returns a group for each of the most frequent errors
-// among those of the runs that belong to g.
+// TextsOf splits g, whose errors share a pattern but differ in variable parts such as ids. It picks the runs that belong
+// to g, and returns a group for each of their most frequent error texts.
 func TextsOf(g Group, runs []Run) []Group {
 	var members []Run
 	counts := make(map[string]int)
@@ -154,6 +154,8 @@ func TextsOf(g Group, runs []Run) []Group {
 	return slices.DeleteFunc(groupsBy(members, errortext.Literal), isRare)
 }
 
+// groupsBy groups runs by definition, step, state and the pattern of their error, in the order of [Groups]. A group's
+// error and example come from its oldest run.
 func groupsBy(runs []Run, patternOf func(text string) string) (groups []Group) {
 	at := make(map[[4]string]int)
 	for _, r := range runs {

@@ -271,11 +271,11 @@ func Drop(ctx context.Context, eng engine.Engine, f Field) (wasDeclared bool, er
 
 func (f Form) withdraw(ctx context.Context, eng engine.Engine, command string, withdrawal engine.Statement) error {
 	// The keys go even if the triggers must stay for now.
-	return errors.Join(f.Set().Withdraw(ctx, eng, f.changeOf(eng, command, withdrawal, forgetChecks)), f.purge(ctx, eng))
+	return errors.Join(f.Set().Withdraw(ctx, eng, f.changeOf(eng, command, withdrawal, deleteOrphanedChecks)), f.purge(ctx, eng))
 }
 
-// forgetChecks deletes the checks of the declarations that are gone.
-var forgetChecks = declaring(`DELETE FROM quorate_keys_checked WHERE name NOT IN (SELECT name FROM quorate_fields UNION ALL SELECT name FROM quorate_sorted_fields)`)
+// deleteOrphanedChecks deletes the checks of the declarations that are gone.
+var deleteOrphanedChecks = declaring(`DELETE FROM quorate_keys_checked WHERE name NOT IN (SELECT name FROM quorate_fields UNION ALL SELECT name FROM quorate_sorted_fields)`)
 
 func read(ctx context.Context, eng engine.Engine, st engine.Statement) ([]query.Row, error) {
 	results, err := eng.Query(enginectx.ByIndex.Mark(ctx), engine.Linearizable, []engine.Statement{st})

@@ -148,14 +148,13 @@ func (f *filling) freeOrphan(ctx context.Context, violation error) (wasOrphan bo
 	return err == nil && results[0].RowsAffected > 0, err
 }
 
-// conclusion returns the statements that put the declaration in force.
+// conclusion returns the statements that put the declaration in force. They mark it ready, and note in quorate_keys_checked
+// that all records have their keys, and whether any has a gap: no value in the key's last field.
 func (f *filling) conclusion() []engine.Statement {
 	list, name := f.Field.Form().Set().List, engine.Text(f.name)
-	// A row of quorate_keys_checked notes that all records have their keys, and whether any lacks the key's last field: a gap.
-	// If another process has written that row first, this run may have stopped early, so the row is kept.
-	// A run with RefusesGaps would have failed at a gap, so it clears has_gaps.
+	// If another process has noted its check first, this run may have stopped early and missed a gap.
 	onConflict := `DO NOTHING`
-	if f.RefusesGaps {
+	if f.RefusesGaps { // This run would have failed at a gap, so there is none.
 		onConflict = `DO UPDATE SET has_gaps=0`
 	}
 	return []engine.Statement{
@@ -163,7 +162,7 @@ func (f *filling) conclusion() []engine.Statement {
 		declaring(`INSERT INTO quorate_keys_checked VALUES(?,?) ON CONFLICT(name) `+onConflict, name, asInt(f.hasGaps)),
 		// The field's non-unique declaration is dropped, since a unique key also serves as its index.
 		declaring(`DELETE FROM `+list+` WHERE is_unique=0 AND (definition_id,field) IN (SELECT definition_id,field FROM `+list+` WHERE name=? AND is_unique=1)`, name),
-		forgetChecks,
+		deleteOrphanedChecks,
 	}
 }
 

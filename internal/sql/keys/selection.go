@@ -161,7 +161,8 @@ type frozen struct {
 	json string
 }
 
-// Freeze returns a bound in a form that is immutable, and that prints differently for each value. nil stays nil.
+// Freeze copies a query's From or Before into an immutable value. Its %#v shows the bound and no address, so that text can
+// identify a query. nil and a nil pointer give nil. A value that cannot be a bound gives one that [SelectAll] refuses.
 func Freeze(bound any) any {
 	if _, isFrozen := bound.(frozen); isFrozen {
 		return bound

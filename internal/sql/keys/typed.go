@@ -212,8 +212,8 @@ func (k *Typed) formsOfAll(values []any) ([][]string, error) {
 }
 
 // formsOf returns the JSON of each form in which a value may be stored in the field i, beginning with the one that the type
-// writes. Only the zero value can have two: it may be written out, or be missing. The result is nil if the value does not
-// suit the field.
+// writes. Only the zero value can have two: it may be written out, or be missing, for which the form is null. A nil value
+// counts as missing, and suits only an optional field. The result is nil if the value does not suit the field.
 func (k *Typed) formsOf(i int, value any) []string {
 	f := &k.fields[i]
 	given := indirect(reflect.ValueOf(value))

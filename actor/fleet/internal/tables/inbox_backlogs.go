@@ -83,8 +83,12 @@ func (t Inbox) Backlogs(ctx context.Context, log *slog.Logger) ([]store.Backlog,
 	}
 	// A definition may have a row from each of the two queries. Both may count the same events, so the larger count is used.
 	for _, row := range groups {
-		b, n, held, retrying := of(row.Text(0)), intOf(row.At(1)), intOf(row.At(2)), intOf(row.At(3))
-		b.Due.N, b.Retrying.N, b.Delayed.N = max(b.Due.N, n-held), max(b.Retrying.N, retrying), max(b.Delayed.N, held-retrying)
+		b := of(row.Text(0))
+		// The counts are nested: held events are among the n overdue ones, and retrying events are among the held ones.
+		n, held, retrying := intOf(row.At(1)), intOf(row.At(2)), intOf(row.At(3))
+		b.Due.N = max(b.Due.N, n-held)
+		b.Retrying.N = max(b.Retrying.N, retrying)
+		b.Delayed.N = max(b.Delayed.N, held-retrying)
 		if b.DueSince.IsZero() { // A definition's first row has the older events.
 			b.DueSince = inboxrow.Time(row.At(4))
 		}
@@ -120,6 +124,14 @@ func (t Inbox) Backlogs(ctx context.Context, log *slog.Logger) ([]store.Backlog,
 	if err := t.countTimers(ctx, out); err != nil {
 		return nil, err
 	}
+	if err := t.countExecutions(ctx, out); err != nil {
+		return nil, err
+	}
+	return out, nil
+}
+
+// countExecutions sets the numbers of running, suspended and failed executions in each backlog.
+func (t Inbox) countExecutions(ctx context.Context, out []store.Backlog) error {
 	statuses := [...]store.Status{store.StatusRunning, store.StatusSuspended, store.StatusFailed}
 	queries := make([]store.ListQuery, 0, len(statuses)*len(out))
 	for _, b := range out {
@@ -129,13 +141,13 @@ func (t Inbox) Backlogs(ctx context.Context, log *slog.Logger) ([]store.Backlog,
 	}
 	_, counts, err := hidden.Of(t.Store).ListAndCount(ctx, engine.Linearizable, nil, queries)
 	if err != nil {
-		return nil, err
+		return err
 	}
 	for i := range out {
 		byStatus := counts[len(statuses)*i:]
 		out[i].Running, out[i].Suspended, out[i].Failed = byStatus[0], byStatus[1], byStatus[2]
 	}
-	return out, nil
+	return nil
 }
 
 // maxLasting is how many delayed events of all definitions are looked at, and how many parked ones.

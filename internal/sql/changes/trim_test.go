@@ -8,6 +8,7 @@ import (
 	"github.com/quorate/quorate/internal/sql/changes"
 	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store"
+	"github.com/quorate/quorate/store/engine"
 )
 
 const recordChanges = `quorate_changes WHERE execution_id<>''`
@@ -19,6 +20,21 @@ func (p process) trimAll() {
 		must(p.t, changes.Trim(p.t.Context(), p.store.Sync()))
 		if time.Since(began) > time.Minute {
 			p.t.Fatal("the changes stay")
+		}
+	}
+}
+
+// awaitOlderTransactions waits on PostgreSQL for the transactions of other tests that began before the last change. A position
+// counts as old as the oldest transaction that was open at its time, since that may have changes which it lacks.
+func (p process) awaitOlderTransactions() {
+	p.t.Helper()
+	if p.eng.Traits().Dialect != engine.PostgreSQL {
+		return
+	}
+	const unsettled = `quorate_changes WHERE seq>=pg_snapshot_xmin(pg_current_snapshot())::text::bigint`
+	for began := time.Now(); p.count(unsettled) > 0; time.Sleep(10 * time.Millisecond) {
+		if time.Since(began) > time.Minute {
+			p.t.Fatal("an older transaction stays open")
 		}
 	}
 }
@@ -58,6 +74,7 @@ func TestTrimmingAllChangesLosesOnlyThePositionsThatLackOne(t *testing.T) {
 			p.put(id, 1)
 		}
 		p.exec(`DELETE FROM executions WHERE id>'a'`)
+		p.awaitOlderTransactions()
 		idle := p.watch("").reach(balances{"a": 1})
 		p.trimAll()
 		testkit.WantErr(t, behind.pull(), store.ErrPositionLost)

@@ -162,7 +162,7 @@ func TestMemoryOfPendingCommits(t *testing.T) {
 		}
 		payload := len(text) + len(e.ID)
 		t.Logf("%s context: %d bytes a commit beside its %d bytes of text", name, each-payload, payload)
-		if each-payload > 1280 {
+		if each-payload > 1280+128 { // A creation also tracks its requests, so that a late copy has no effect.
 			t.Errorf("%d bytes a commit", each)
 		}
 		var left *CloseError

@@ -186,11 +186,12 @@ var codeChanges = map[string][][3]string{
 	},
 }
 
-// documentedChanges returns the items of the list in the doc comment of Check.
+// documentedChanges returns the items of the first list in the doc comment of Check.
 func documentedChanges(t *testing.T) (changes []string) {
 	text, err := os.ReadFile("check.go")
 	must(t, err)
-	for line := range strings.Lines(string(text)) {
+	current, _, _ := strings.Cut(string(text), "// # Work of early releases")
+	for line := range strings.Lines(current) {
 		if change, found := strings.CutPrefix(line, "//   - "); found {
 			changes = append(changes, plainWords(change))
 		}

@@ -18,6 +18,7 @@ const sortStep = "USE TEMP B-TREE"
 // sameWork removes differences between releases of SQLite that do not change a bound. Both indexes find an execution by its id.
 var sameWork = strings.NewReplacer(
 	" EXISTS ", " ",
+	" EXISTS\n", "\n",
 	"COVERING INDEX quorate_executions_definition_list (definition_id=? AND quorate_list=? AND id=?)", "INDEX sqlite_autoindex_executions_1 (id=?)",
 )
 
@@ -36,7 +37,7 @@ func (s samples) plans(explain explainer) map[string]string {
 			var kept []string
 			for _, step := range steps {
 				if strings.HasPrefix(step, "SEARCH ") || strings.HasPrefix(step, "SCAN ") || strings.HasPrefix(step, sortStep) {
-					kept = append(kept, "\t"+sameWork.Replace(step)+"\n")
+					kept = append(kept, "\t"+sameWork.Replace(step+"\n"))
 				}
 			}
 			slices.Sort(kept)

@@ -43,6 +43,7 @@ func browseByHand(t *testing.T) *tab {
 	b.do("Page.addScriptToEvaluateOnNewDocument", map[string]any{"source": `
 		let now = 0
 		performance.now = () => now
+		window.realSetTimeout = window.setTimeout
 		window.setTimeout = next => { window.refreshLater = () => { now += 60000; return next() } }`}, nil)
 	return b
 }

@@ -56,7 +56,7 @@ func TestBrowserLeavesARecordAlone(t *testing.T) {
 	o.click("Yes, terminate 1 execution")
 	o.click("inv/1")
 	o.picture("record")
-	o.wantsButtons()
+	o.wantsButtons("Delete")
 	wants(t, o.text(), "It is a record", "remind")
 }
 

@@ -184,6 +184,9 @@ func (b *tab) accessible(view string) {
 	if err != nil {
 		b.t.Fatal(err)
 	}
+	// axe-core waits for timers, which never fire in a tab from browseByHand.
+	b.js(`window.pageSetTimeout = setTimeout; window.setTimeout = window.realSetTimeout ?? setTimeout; 0`)
+	defer b.js(`window.setTimeout = pageSetTimeout; 0`)
 	for _, scheme := range []string{"light", "dark"} {
 		b.do("Emulation.setEmulatedMedia", map[string]any{"features": []map[string]string{{"name": "prefers-color-scheme", "value": scheme}}}, nil)
 		b.js(string(script) + "; 0")
@@ -219,7 +222,7 @@ func TestBrowserFindsPastedTextAndShowsWhatWaits(t *testing.T) {
 	commitOwnRows(t, f)
 	b.open(address)
 	b.await("1 overdue")
-	sees("store-overview", "The fleet has no stuck work", "the oldest by 2d")
+	sees("store-overview", "the oldest by 2d", "no process runs RunTimers for this name")
 	b.click("invoice-1")
 	sees("store-record", "has not fired it", "payment")
 

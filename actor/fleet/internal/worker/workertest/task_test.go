@@ -111,8 +111,9 @@ func TestJobsHoldNoGoroutineWhileTheyCommit(t *testing.T) {
 		if ran.Load() != jobs {
 			t.Errorf("%d of %d jobs have run", ran.Load(), jobs)
 		}
-		if n := goroutinesOf(t, "counted"); n == 0 || n > jobs/2 {
-			t.Errorf("%d goroutines for %d jobs that wait for their commits", n, jobs)
+		// Idle goroutines of the pool keep the label. Their number depends on how they were scheduled.
+		if labelled, inTask := goroutinesOf(t, "counted"); labelled == 0 || inTask != 0 {
+			t.Errorf("%d of %d goroutines are held by jobs that wait for their commits", inTask, labelled)
 		}
 		close(held.release)
 		harness.AwaitEmptyInbox(t, f)
@@ -122,20 +123,25 @@ func TestJobsHoldNoGoroutineWhileTheyCommit(t *testing.T) {
 	})
 }
 
-// goroutinesOf counts the goroutines that a profile shows with the label of a definition.
-func goroutinesOf(t *testing.T, definition string) (sum int) {
+// goroutinesOf counts the goroutines that a profile shows with the label of a definition, and those of them that run a
+// task.
+func goroutinesOf(t *testing.T, definition string) (labelled, inTask int) {
 	var profile strings.Builder
 	must(t, pprof.Lookup("goroutine").WriteTo(&profile, 1))
 	_, stacks, _ := strings.Cut(profile.String(), "\n")
 	for stack := range strings.SplitSeq(stacks, "\n\n") {
-		if strings.Contains(stack, `"definition":"`+definition+`"`) {
-			var n int
-			_, err := fmt.Sscan(stack, &n)
-			must(t, err)
-			sum += n
+		if !strings.Contains(stack, `"definition":"`+definition+`"`) {
+			continue
+		}
+		var n int
+		_, err := fmt.Sscan(stack, &n)
+		must(t, err)
+		labelled += n
+		if strings.Contains(stack, "worker.(*task).") {
+			inTask += n
 		}
 	}
-	return sum
+	return labelled, inTask
 }
 
 // Later jobs reuse the memory of earlier ones.

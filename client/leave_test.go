@@ -3,6 +3,7 @@ package client_test
 import (
 	"context"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/quorate/quorate/client"
@@ -14,6 +15,7 @@ func TestLongReadIsInterruptedAfterItsCallerHasLeft(t *testing.T) {
 	for _, timeout := range []time.Duration{time.Millisecond, 400 * time.Millisecond} {
 		inBubble(t, func(t *testing.T, c *rqlitetest.Cluster, _ *client.Engine) {
 			e := open(t, c, client.WithMaxConns(1))
+			synctest.Wait() // otherwise a query of the opening may take the fault
 			c.Inject(rqlitetest.Match{Kind: rqlitetest.KindQuery, Times: 1}, rqlitetest.Hang())
 			began := time.Now()
 			_, err := e.Query(within(t, timeout), engine.Weak, selectOne)
